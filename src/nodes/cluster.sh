@@ -3,25 +3,29 @@
 #
 #   cluster.sh start           returns when the nodes are ready
 #   cluster.sh run COMMAND...  runs a command where kubectl and the pods' addresses work
+#   cluster.sh images NAME...  gives the nodes the images of these scripts in images/, and prints their names
 #   cluster.sh stop            ends it, and deletes its disks
 #
 # The tests take these:
 #
 #   cluster.sh missing         says in one line why it cannot run here; nothing where it can
 #   cluster.sh prepare [MAVEN REPOSITORY "offline true"]
-#                              makes the programs and images that are not there yet, where it can run
+#                              makes the programs and jars that are not there yet, where it can run
 #   cluster.sh hold [PROCESS]  starts it, and ends it with that process
+#   cluster.sh runs            ends with 0 if it does
+#
+# NODES_FOLDER names another folder than target/nodes, for a second cluster.
 set -euo pipefail
 here=$(dirname "$(realpath "$0")")
 checkout=$(realpath "$here/../..")
-folder=$checkout/target/nodes
+folder=$(realpath -m "${NODES_FOLDER:-$checkout/target/nodes}")
 packages=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/nodes-$(uname -m)
 
 missing() {
   local program said
   if [ "$(uname -s)" != Linux ]; then echo 'it needs Linux'; return; fi
   if [ "$(id -u)" != 0 ]; then echo 'it needs root: nodes mount disks and set up networks'; return; fi
-  for program in apt-get dpkg-deb ip nsenter openssl setpriv unshare java; do
+  for program in apt-get curl dpkg-deb flock ip nsenter openssl setpriv unshare java; do
     command -v "$program" >/dev/null || { echo "$program is not installed"; return; }
   done
   [ -x "$(bash "$checkout/src/kube/programs.sh" path cluster)" ] || command -v go >/dev/null ||
@@ -29,10 +33,9 @@ missing() {
   dpkg-query -S "$(readlink -f "$(command -v java)")" >/dev/null 2>&1 || { echo 'its images take the Java of a package of Debian, such as openjdk-17-jre-headless'; return; }
   . "$here/groups.sh"
   if ! has_version_1 && ! [ -d /run/systemd/system ]; then echo 'control groups of version 2 come from systemd, which does not run'; return; fi
-  mkdir -p "$folder"
   said=$(unshare --mount --net --pid --uts --ipc --cgroup --fork --kill-child --mount-proc bash -c '
-    cd "$1" && mkdir -p probe && mount -t tmpfs probe probe && mkdir probe/{a,b} &&
-    ip link add name probe0 type bridge && mount -t overlay overlay -o lowerdir=probe/a:probe/b /mnt' probe "$folder" 2>&1) ||
+    mount -t tmpfs probe /mnt && mkdir /mnt/{a,b,c} &&
+    ip link add name probe0 type bridge && mount -t overlay overlay -o lowerdir=/mnt/a:/mnt/b /mnt/c' 2>&1) ||
     echo "this machine allows no namespaces and mounts: ${said##*$'\n'}"
 }
 
@@ -49,7 +52,7 @@ unpack() {
   for package in "$work"/archives/*.deb; do
     [ ! -e "$package" ] || dpkg-deb --fsys-tarfile "$package" | tar -x -C "$work/files" --no-same-owner --exclude='./usr/share'
   done
-  mv "$work/files" "$packages"
+  mv -T "$work/files" "$packages" || [ -d "$packages" ]
   rm -rf "$work"
 }
 
@@ -60,10 +63,18 @@ prepare() {
   local maven=(mvn)
   if [ $# -gt 0 ]; then maven=("$1/bin/mvn" "-Dmaven.repo.local=$2"); fi
   if [ "${3:-}" = 'offline true' ]; then maven+=(--offline); fi
-  "${maven[@]}" -q --batch-mode -f "$checkout/src/boot/pom.xml" -pl kafka-4.4,kafka-3.9,clients process-classes
+  "${maven[@]}" -q --batch-mode -f "$checkout/src/boot/pom.xml" -pl '!cassandra-4.1,!opensearch-2.19' process-classes
   bash "$checkout/src/kube/programs.sh" build cluster
   unpack
-  bash "$here/images.sh" "$checkout"
+}
+
+# They are made outside of the cluster, where packages can be downloaded.
+images() {
+  local name
+  for name; do
+    bash "$here/images.sh" make "$name"
+    (PATH=$packages/usr/bin:$PATH run bash "$here/images.sh" load "$name" "$folder" /run/node-{0,1,2}/containerd.sock)
+  done
 }
 
 runs() {
@@ -73,17 +84,22 @@ runs() {
 # The kernel ends all of a process namespace with its first process, so nothing outlives this one.
 hold() {
   if runs; then echo 'it runs already; src/nodes/cluster.sh stop ends it' >&2; exit 1; fi
+  if [ -n "$(ls -A "$folder" 2>/dev/null)" ] && [ ! -e "$folder/holder" ]; then
+    echo "$folder has files that are not a cluster's; name an empty folder in NODES_FOLDER" >&2
+    exit 1
+  fi
+  bash "$here/images.sh" make client >/dev/null
   rm -rf "$folder"
   mkdir -p "$folder/bin"
   ln -s "$(bash "$checkout/src/kube/programs.sh" path cluster)" "$folder/bin/cluster"
-  printf '#!/bin/sh\nexec %s kubectl "$@"\n' "$folder/bin/cluster" >"$folder/bin/kubectl"
+  printf '#!/bin/sh\nGOGC=800 exec %s kubectl "$@"\n' "$folder/bin/cluster" >"$folder/bin/kubectl"
   chmod +x "$folder/bin/kubectl"
   echo $$ >"$folder/holder"
   . "$here/groups.sh"
   local rooms=(--mount --net --pid --uts --ipc)
   if has_version_1; then rooms+=(--cgroup); fi
   enter_group setpriv --pdeathsig KILL unshare "${rooms[@]}" --fork --kill-child --mount-proc \
-    bash "$here/inside.sh" "$folder" "$packages" "$checkout/target/nodes-images.tar" >"$folder/log" 2>&1 </dev/null &
+    bash "$here/inside.sh" "$folder" "$packages" >"$folder/log" 2>&1 </dev/null &
   local child=$!
   echo "$child" >"$folder/outside"
   tail --pid="${1:-$child}" -f /dev/null >/dev/null 2>&1 </dev/null &
@@ -94,6 +110,8 @@ hold() {
   kill -KILL "$child" "$watch" 2>/dev/null || true
   wait || true
   leave_group
+  # The logs stay; images and disks take gigabytes.
+  rm -rf "$folder"/{ready,disks,etcd-data,node-?/{containerd,kubelet}}
 }
 
 start() {
@@ -103,19 +121,20 @@ start() {
   if runs; then echo 'it runs already' >&2; exit 1; fi
   prepare
   rm -f "$folder/ready"
-  setsid bash "$0" hold >/dev/null 2>&1 </dev/null &
+  setsid bash "$0" hold >"$folder.log" 2>&1 </dev/null &
   wait_ready $!
   run kubectl get nodes
 }
 
 wait_ready() {
   until [ -e "$folder/ready" ]; do
-    kill -0 "$1" 2>/dev/null || { tail -n 20 "$folder/log" "$folder"/logs/* >&2; exit 1; }
+    kill -0 "$1" 2>/dev/null || { tail -n 20 "$folder.log" "$folder/log" "$folder"/logs/* >&2; exit 1; }
     sleep 0.5
   done
 }
 
 run() {
+  if ! runs; then echo 'no cluster runs; src/nodes/cluster.sh start starts one' >&2; exit 1; fi
   local outside
   outside=$(cat "$folder/outside")
   exec nsenter --target "$(xargs <"/proc/$outside/task/$outside/children")" --mount --net --pid --uts --ipc --cgroup --wd="$PWD" \
@@ -135,7 +154,7 @@ stop() {
 {
   command=${1:-}
   case $command in
-    missing | prepare | hold | start | run | stop)
+    missing | prepare | hold | start | images | run | runs | stop)
       shift
       "$command" "$@"
       ;;

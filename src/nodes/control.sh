@@ -2,11 +2,16 @@
 api=10.200.0.100
 ip addr add "$api/32" dev lo
 [ -e accounts.key ] || openssl genrsa -out accounts.key 2048 2>/dev/null
+# Pods reach the API server through the Service "kubernetes", and verify it.
+certificate=(openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365)
+"${certificate[@]}" -subj /CN=cluster -addext keyUsage=critical,keyCertSign -keyout ca.key -out ca.crt
+"${certificate[@]}" -subj /CN=apiserver -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE -keyout apiserver.key -out apiserver.crt \
+  -addext "subjectAltName=IP:$api,IP:10.96.0.1$(printf ,DNS:kubernetes%s '' .default{,.svc{,.cluster.local}})"
 echo admin,admin,admin,system:masters >tokens.csv
 cat >kubeconfig <<END
 apiVersion: v1
 kind: Config
-clusters: [{name: cluster, cluster: {server: "https://$api:6443", insecure-skip-tls-verify: true}}]
+clusters: [{name: cluster, cluster: {server: "https://$api:6443", certificate-authority: "$folder/ca.crt"}}]
 users: [{name: admin, user: {token: admin}}]
 contexts: [{name: cluster, context: {cluster: cluster, user: admin}}]
 current-context: cluster
@@ -16,13 +21,14 @@ export KUBECONFIG=$folder/kubeconfig KUBERC=off KUBECACHEDIR=$folder/cache
 server etcd cluster etcd --data-dir=etcd-data --listen-client-urls=http://127.0.0.1:2379 --advertise-client-urls=http://127.0.0.1:2379 \
   --listen-peer-urls=http://127.0.0.1:2380 --unsafe-no-fsync --log-level=warn
 server apiserver cluster apiserver --etcd-servers=http://127.0.0.1:2379 --advertise-address="$api" --bind-address=0.0.0.0 \
-  --cert-dir=certificates --token-auth-file=tokens.csv --authorization-mode=RBAC --allow-privileged \
+  --tls-cert-file=apiserver.crt --tls-private-key-file=apiserver.key --token-auth-file=tokens.csv --authorization-mode=RBAC --allow-privileged \
   --service-account-key-file=accounts.key --service-account-signing-key-file=accounts.key \
   --service-account-issuer=https://kubernetes.default.svc --service-cluster-ip-range=10.96.0.0/16 \
   --kubelet-preferred-address-types=InternalIP
 until kubectl get --raw=/readyz >/dev/null 2>&1; do sleep 1; done
 server controllers cluster controllers --kubeconfig=kubeconfig --leader-elect=false --use-service-account-credentials=false \
-  --service-account-private-key-file=accounts.key --root-ca-file=certificates/apiserver.crt --flex-volume-plugin-dir="$folder/plugins"
+  --service-account-private-key-file=accounts.key --root-ca-file=ca.crt --flex-volume-plugin-dir="$folder/plugins" \
+  --node-monitor-grace-period=5m --kube-api-qps=200 --kube-api-burst=400
 server scheduler cluster scheduler --kubeconfig=kubeconfig --leader-elect=false
 # CoreDNS waits on an address that all pods are told; it is no pod, and answers for the cluster only.
 ip addr add 10.200.0.53/32 dev lo

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# The first process of the cluster's own namespaces: inside.sh FOLDER PACKAGES IMAGES. All programs are its children and end with it.
+# The first process of the cluster's own namespaces: inside.sh FOLDER PACKAGES. All programs are its children and end with it.
 #
 # The network has no way out: the API server, the nodes and the pods see each other and nothing else.
 set -euo pipefail
-folder=$1 packages=$2 images=$3
+folder=$1 packages=$2
 here=$(dirname "$(realpath "$0")")
 cd "$folder"
 . "$here/groups.sh"
@@ -60,7 +60,7 @@ exec 9<>open
 server() {
   local name=$1
   shift
-  setsid "$@" >>"logs/$name.log" 2>&1 <&9 &
+  GOGC=200 setsid "$@" >>"logs/$name.log" 2>&1 <&9 &
 }
 
 # The kubelet wants these values of the kernel, which are the whole machine's: it sees them, and nothing is changed.

@@ -14,12 +14,12 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>3.9.2</version>
+      <version>3.9.1</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
-      <version>3.9.2</version>
+      <version>3.9.1</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -10,7 +10,7 @@ public final class Await {
     /** Long for what takes ten seconds on an idle machine: it only matters where something is wrong. */
     public static final Duration LONG = Duration.ofMinutes(4);
 
-    private static final long PAUSE_MILLIS = 50;
+    private static final Duration PAUSE = Duration.ofMillis(50);
 
     private Await() {}
 
@@ -32,6 +32,11 @@ public final class Await {
 
     /** Until the call neither throws nor fails an assertion; its last failure is the cause. */
     public static <T> T success(String what, Duration limit, Callable<T> call) {
+        return success(what, limit, PAUSE, call);
+    }
+
+    /** With a longer pause between two calls, for those that are expensive. */
+    public static <T> T success(String what, Duration limit, Duration pause, Callable<T> call) {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
             try {
@@ -40,14 +45,18 @@ public final class Await {
                 if (System.nanoTime() > end) {
                     throw new AssertionError("after " + limit.toSeconds() + " s still not so: " + what, e);
                 }
-                pause();
+                pause(pause);
             }
         }
     }
 
     static void pause() {
+        pause(PAUSE);
+    }
+
+    private static void pause(Duration time) {
         try {
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(time.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

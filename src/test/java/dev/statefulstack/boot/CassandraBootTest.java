@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -46,18 +45,8 @@ class CassandraBootTest {
                 return "";
             });
             assertThat(lost.isReady()).isFalse();
-            lost.release();
-            cluster.awaitReady(Await.LONG);
-
-            Client second = cluster.client("cassandra");
-            // Each over a new connection.
-            Writer writer = new Writer(40, id -> write(second, CLIENT_SERVICE, "QUORUM", id, id + 1));
-            cluster.rollingRestart("cassandra", Await.LONG);
-            Set<Integer> acknowledged = writer.stop();
-            everyNodeSeesExactly(cluster, client, Map.of("cassandra", "rack1"));
             assertThat(rows(client, CLIENT_SERVICE, "QUORUM"))
-                    .containsAll(IntStream.range(0, 40).boxed().toList())
-                    .containsAll(acknowledged);
+                    .isEqualTo(IntStream.range(0, 40).boxed().toList());
         }
     }
 
@@ -184,46 +173,6 @@ class CassandraBootTest {
             cluster.pod("cassandra-0").hold();
             cluster.pod("cassandra-2").hold();
             assertThat(rowsOf(client, cluster.pod("cassandra-1"))).isEqualTo(all);
-        }
-    }
-
-    /** The first node is a seed, and the last one is none. */
-    @Test
-    @Tag("release")
-    void aLostDiskIsFilledAgain() {
-        List<Integer> all = IntStream.range(0, 200).boxed().toList();
-        try (Cluster cluster = new Cluster("cassandra-lost-disk")) {
-            // As in the image: a node looks for its former one while it waits for the ring's news.
-            cluster.apply(Mistakes.cassandra("5.0.8")
-                    .jvmOption("-Dcassandra.ring_delay_ms=30000")
-                    .yaml());
-            // Three nodes join one after the other, and each waits for the ring.
-            cluster.awaitReady(Await.LONG.multipliedBy(2));
-            Client client = cluster.client("cassandra");
-            createTable(client, CLIENT_SERVICE, "{'class': 'NetworkTopologyStrategy', 'dc1': 3}");
-            write(client, CLIENT_SERVICE, "ALL", 0, 200);
-            for (String name : List.of("cassandra-0", "cassandra-2")) {
-                cluster.loseDisks(name);
-                // It starts twice, and waits for the ring each time.
-                cluster.awaitReady(Await.LONG.multipliedBy(2));
-                everyNodeSeesExactly(cluster, client, Map.of("cassandra", "rack1"));
-                assertThat(cluster.pod(name).execute("cassandra", List.of("nodetool", "status")))
-                        .doesNotContain("DN ");
-            }
-            // Each of them alone: nobody else can answer.
-            for (String name : List.of("cassandra-0", "cassandra-2")) {
-                List<Pod> others = cluster.podsOf("cassandra").stream()
-                        .filter(pod -> !pod.name().equals(name))
-                        .toList();
-                others.forEach(Pod::hold);
-                // Until it takes the others for dead, it may ask one of them.
-                Await.success(name + " has all rows", Await.LONG, () -> {
-                    assertThat(rowsOf(client, cluster.pod(name))).isEqualTo(all);
-                    return "";
-                });
-                others.forEach(Pod::release);
-                cluster.awaitReady(Await.LONG);
-            }
         }
     }
 

@@ -341,20 +341,6 @@ final class Cluster implements AutoCloseable, DnsZone.Cluster, Pod.Cluster {
         forget(name, pod);
     }
 
-    /** Ends a pod as the kubelet does, and deletes its claims; its StatefulSet makes both again. */
-    void loseDisks(String name) {
-        Pod pod = pod(name);
-        pod.stop();
-        try {
-            for (Path disk : pod.disks()) {
-                Namespaces.delete(disk);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        forget(name, pod);
-    }
-
     private void forget(String name, Pod pod) {
         synchronized (this) {
             pods.remove(name, pod);

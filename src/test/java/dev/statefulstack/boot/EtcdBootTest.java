@@ -44,7 +44,7 @@ class EtcdBootTest {
     void threeFormACluster() throws Exception {
         try (Cluster cluster = new Cluster("etcd")) {
             cluster.apply(manifests());
-            Scene.play(cluster, "etcd", "http", Etcd::new);
+            Scene.forms(cluster, new Etcd(cluster.client("http")));
             if (Machines.haveNamespaces("who connects to whom", "all connections come from 127.0.0.1")) {
                 assertThat(cluster.connections()).contains("etcd-0 > etcd-1:2380");
             }
@@ -92,18 +92,6 @@ class EtcdBootTest {
             assertThat(client.ask(
                             "POST", CLIENT_SERVICE + "/v3/kv/range", "{\"key\":\"" + encoded("order-" + id) + "\"}"))
                     .contains("\"value\":\"" + encoded("value-" + id) + "\"");
-        }
-
-        @Override
-        public String leader() {
-            for (int i = 0; i < 3; i++) {
-                String status = client.ask("POST", host(i) + ":2379/v3/maintenance/status", "{}");
-                String own = status.replaceAll(".*\"member_id\":\"(\\d+)\".*", "$1");
-                if (status.contains("\"leader\":\"" + own + "\"")) {
-                    return "etcd-" + i;
-                }
-            }
-            throw new AssertionError("no leader");
         }
 
         @Override

@@ -21,23 +21,12 @@ class KafkaBootTest {
 
     @Test
     void threeCombined() throws Exception {
-        formThreeCombined("combined-apache-4.4-plaintext");
-    }
-
-    @Test
-    @Tag("release")
-    void threeCombinedOfTheOldestVersion() throws Exception {
-        formThreeCombined("combined-apache-3.9-plaintext");
-    }
-
-    private static void formThreeCombined(String golden) throws Exception {
-        try (Cluster cluster = new Cluster("kafka-" + golden)) {
-            cluster.apply(Golden.read("kafka", golden));
+        try (Cluster cluster = new Cluster("kafka-combined")) {
+            cluster.apply(Golden.read("kafka", "combined-apache-4.4-plaintext"));
             KafkaProof proof = new KafkaProof(cluster, cluster.client("kafka"), "kafka", VOTERS, BROKERS);
             proof.formed();
             proof.everyControllerSeesTheSame("kafka");
             proof.aLostMemberDoesNotStopWrites();
-            proof.aRollingRestartLosesNothing("kafka");
         }
     }
 
@@ -54,6 +43,7 @@ class KafkaBootTest {
     }
 
     @Test
+    @Tag("release")
     void dedicatedControllers() throws Exception {
         try (Cluster cluster = new Cluster("kafka-dedicated")) {
             KafkaProof proof = formDedicatedControllers(cluster, "dedicated-apache-4.4-plaintext");
@@ -135,6 +125,7 @@ class KafkaBootTest {
 
     /** All that it knows of the servers is what clientView() says. */
     @Test
+    @Tag("release")
     void anApplicationConnectsWithTlsAndItsPassword() throws Exception {
         KafkaStack kafka = StatefulStack.kafka("kafka")
                 .namespace("production")
@@ -188,32 +179,6 @@ class KafkaBootTest {
     @Tag("release")
     void scramUsersFromTheJobOfTheOldestVersion() {
         theUsersLogIn("kafka-scram-oldest", withUsers("apache/kafka:3.9.1"));
-    }
-
-    @Test
-    void usersHaveOnlyThePermissionsThatTheyWereGiven() {
-        String yaml = StatefulStack.kafka("kafka")
-                .namespace("production")
-                .replicas(3)
-                .scram("kafka-users", "admin", "orders")
-                .memberPasswords("kafka-members")
-                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .config("super.users", "User:inter_broker_user;User:controller_user;User:admin")
-                .yaml();
-        try (Cluster cluster = new Cluster("kafka-permissions")) {
-            cluster.secret("production", "kafka-users", Map.of("admin", "a", "orders", "o"));
-            cluster.secret(
-                    "production", "kafka-members", Map.of("inter-broker-password", "i", "controller-password", "c"));
-            cluster.apply(yaml);
-            Client admin = cluster.client(login("admin", "a"));
-            new KafkaProof(cluster, admin, "kafka", VOTERS, BROKERS).formed();
-
-            Client orders = cluster.client(login("orders", "o"));
-            assertThatThrownBy(() -> orders.ask("write", KafkaProof.BOOTSTRAP, KafkaProof.TOPIC, "1"))
-                    .hasMessageContaining("TopicAuthorizationException");
-            admin.ask("allow", KafkaProof.BOOTSTRAP, "orders", KafkaProof.TOPIC);
-            orders.ask("write", KafkaProof.BOOTSTRAP, KafkaProof.TOPIC, "1");
-        }
     }
 
     private static String withUsers(String image) {

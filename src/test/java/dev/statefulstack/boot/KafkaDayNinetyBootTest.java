@@ -2,12 +2,9 @@ package dev.statefulstack.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.Step;
 import dev.statefulstack.kafka.KafkaStack;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
@@ -123,59 +120,6 @@ class KafkaDayNinetyBootTest {
         }
     }
 
-    @Test
-    void moreBrokersJoinAndLeaveWhileAClientWrites() {
-        KafkaStack three = StatefulStack.kafka("kafka").namespace("production").replicas(3);
-        String old = three.yaml();
-        try (Cluster cluster = new Cluster("kafka-more")) {
-            cluster.apply(three.yaml());
-            cluster.awaitReady(Await.LONG);
-            Client client = cluster.client("kafka");
-            client.ask("create", KafkaProof.BOOTSTRAP, "orders");
-            client.ask("start-writing", KafkaProof.BOOTSTRAP, "orders");
-            String more = three.moreBrokers(2).yaml();
-            cluster.apply(more);
-            cluster.awaitReady(Await.LONG);
-            String brokers = KafkaProof.members("kafka-broker", "kafka-headless", 100, 2, 9092) + ","
-                    + KafkaProof.members("kafka", "kafka-headless", 0, 3, 9092);
-            assertThat(client.ask("brokers", KafkaProof.BOOTSTRAP).split(","))
-                    .containsExactlyInAnyOrder(brokers.split(","));
-            client.ask("move", KafkaProof.BOOTSTRAP, "orders", "2,100,101");
-
-            // Back, with the commands of plan.
-            for (Step step : Changes.between(Snapshot.ofText("old.yaml", more), Snapshot.ofText("new.yaml", old))
-                    .steps()) {
-                step.commands().forEach(command -> follow(cluster, command, old));
-            }
-            Await.success("three brokers are left", Await.LONG, () -> {
-                assertThat(client.ask("brokers", KafkaProof.BOOTSTRAP).split(","))
-                        .hasSize(3);
-                return "";
-            });
-            client.ask("stop-writing", KafkaProof.BOOTSTRAP);
-            assertThat(client.ask("in-sync", KafkaProof.BOOTSTRAP, "orders")).isEqualTo("3/3");
-            assertThat(client.ask("verify", KafkaProof.BOOTSTRAP, "orders"))
-                    .matches("acknowledged=[1-9]\\d* lost=\\[]");
-        }
-    }
-
-    /** What {@code kubectl} would do in the cluster; {@code kubectl exec} runs everything in the same pod. */
-    private static void follow(Cluster cluster, String command, String manifests) {
-        if (command.startsWith("kubectl apply")) {
-            cluster.apply(manifests);
-        } else if (command.contains(" delete statefulset kafka-broker")) {
-            cluster.stop("kafka-broker-101");
-            cluster.stop("kafka-broker-100");
-        } else if (command.contains(" exec ")) {
-            String script = "kubectl() { while [ \"$1\" != -- ]; do shift; done; shift; \"$@\"; }\n" + command;
-            Await.success(command, Await.LONG, () -> {
-                String said = inside(cluster.pod("kafka-0"), "(set -e -o pipefail; " + script + ") 2>&1; echo exit=$?");
-                assertThat(said).endsWith("exit=0\n").doesNotContain("in progress");
-                return "";
-            });
-        }
-    }
-
     private static long secondsOfTheHook(Pod pod) {
         long begin = System.nanoTime();
         pod.runHook(CONTAINER);
@@ -195,12 +139,6 @@ class KafkaDayNinetyBootTest {
             Pod broker = cluster.pod("kafka-0");
             assertThat(inside(broker, "ls /opt/kafka/logs").lines()).containsOnly("kafkaServer-gc.log");
             assertThat(broker.log(CONTAINER)).contains("INFO").contains("(kafka.server.");
-            // The form in which plan writes the version after an upgrade.
-            assertThat(inside(
-                            broker,
-                            "/opt/kafka/bin/kafka-features.sh --bootstrap-server localhost:9092 upgrade"
-                                    + " --metadata 4.1 --dry-run 2>&1"))
-                    .contains("metadata.version");
         }
     }
 }

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 /** OpenSearch, which the library knows nothing of, as any system. */
 class OpenSearchBootTest {
     @Test
+    @Tag("release")
     void threeManagersAndTheWayAfterTheFounding() {
         try (Cluster cluster = new Cluster("opensearch")) {
             cluster.apply(Mistakes.OPENSEARCH.yaml());

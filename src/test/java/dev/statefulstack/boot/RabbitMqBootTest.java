@@ -2,10 +2,7 @@ package dev.statefulstack.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.Step;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,91 +40,14 @@ class RabbitMqBootTest {
     }
 
     @Test
-    void threeFormACluster() {
-        needNewer();
-        play(THREE);
-    }
-
-    @Test
     @Tag("release")
     void threeOfTheOldestVersionFormACluster() {
         theServerIsInstalled();
-        play(THREE.image("rabbitmq:3.10.8-management"));
-    }
-
-    private static void play(RabbitMqStack stack) {
+        RabbitMqStack stack = THREE.image("rabbitmq:3.10.8-management");
         try (Cluster cluster = new Cluster("rabbitmq")) {
             cluster.secret("production", "rabbitmq", Map.of("erlang-cookie", "a-cookie", "password", "a-password"));
             cluster.apply(stack.yaml());
             Scene.play(cluster, "rabbitmq", "amqp", client -> orders(cluster, client, URI));
-        }
-    }
-
-    /** As when its claim and its pod are deleted, while the others run. It joins them again, and gets its queues. */
-    @Test
-    void theFirstNodeLosesItsDiskAndThenAllStop() {
-        needNewer();
-        try (Cluster cluster = new Cluster("rabbitmq-disk")) {
-            cluster.secret("production", "rabbitmq", Map.of("erlang-cookie", "a-cookie", "password", "a-password"));
-            cluster.apply(THREE.yaml());
-            cluster.awaitReady(Await.LONG);
-            orders(cluster, cluster.client("amqp"), URI).write(1);
-
-            cluster.pod("rabbitmq-0").hold();
-            Await.success("the disk is gone", Await.LONG, () -> {
-                Namespaces.delete(cluster.claim("production", "data-rabbitmq-0"));
-                return "";
-            });
-            cluster.delete("rabbitmq-0");
-            cluster.awaitReady(Await.LONG);
-            Orders orders = new Orders(cluster, cluster.client("amqp"), URI);
-            orders.allAgree();
-            Await.success("the first node has the queue again", Await.LONG, () -> {
-                String online = Orders.inside(
-                        cluster.pod("rabbitmq-0"), "rabbitmqctl", "-q", "list_queues", "--no-table-headers", "online");
-                assertThat(online.split(",")).hasSize(3).anyMatch(node -> node.contains("rabbit@rabbitmq-0."));
-                return "";
-            });
-            orders.read(1);
-
-            // All at once: no node becomes ready later than it answers, so none holds up the others.
-            cluster.podsOf("rabbitmq").forEach(pod -> cluster.delete(pod.name()));
-            cluster.awaitReady(Await.LONG);
-            Orders later = new Orders(cluster, cluster.client("amqp"), URI);
-            later.allAgree();
-            later.read(1);
-        }
-    }
-
-    /** The commands that plan prints for three nodes of which one is left. */
-    @Test
-    @Tag("release")
-    void nodesLeave() {
-        needNewer();
-        String one = THREE.replicas(1).yaml();
-        try (Cluster cluster = new Cluster("rabbitmq-leave")) {
-            cluster.secret("production", "rabbitmq", Map.of("erlang-cookie", "a-cookie", "password", "a-password"));
-            cluster.apply(THREE.yaml());
-            cluster.awaitReady(Await.LONG);
-            Orders orders = orders(cluster, cluster.client("amqp"), "amqp://admin:a-password@" + SERVICE);
-            orders.write(1);
-
-            List<Step> steps = Changes.between(
-                            Snapshot.ofText("old.yaml", THREE.yaml()), Snapshot.ofText("new.yaml", one))
-                    .steps();
-            for (String command : steps.get(0).commands()) {
-                String[] words = command.replace(" &&", "").split(" ", -1);
-                List<String> all = List.of(words);
-                cluster.pod(all.get(all.indexOf("exec") + 1))
-                        .execute("rabbitmq", all.subList(all.indexOf("--") + 1, all.size()));
-            }
-            cluster.apply(one);
-            cluster.stop("rabbitmq-2");
-            cluster.stop("rabbitmq-1");
-            cluster.rollingRestart("rabbitmq", Await.LONG);
-            orders.allAgree();
-            orders.write(2);
-            orders.read(1);
         }
     }
 
@@ -176,7 +96,7 @@ class RabbitMqBootTest {
     }
 
     /** A quorum queue. */
-    record Orders(Cluster cluster, Client client, String uri) implements Scene.Store {
+    record Orders(Cluster cluster, Client client, String uri) implements Scene.Led {
         private static String inside(Pod pod, String... command) {
             return pod.execute("rabbitmq", List.of(command));
         }

@@ -19,14 +19,25 @@ final class Scene {
         /** Fails where what was written is not there. */
         void read(int id);
 
-        /** The name of the pod that leads. */
-        String leader();
-
         /** Fails where a member does not know exactly the members that there should be. */
         void allAgree();
     }
 
+    /** One that a single member leads. */
+    interface Led extends Store {
+        /** The name of its pod. */
+        String leader();
+    }
+
     private Scene() {}
+
+    /** The members form a cluster, and keep a write. That is enough where real nodes show the rest. */
+    static void forms(Cluster cluster, Store store) {
+        cluster.awaitReady(Await.LONG);
+        store.allAgree();
+        store.write(1);
+        store.read(1);
+    }
 
     /**
      * The members form a cluster; with the leader stopped, the others take writes; a rolling restart loses nothing that
@@ -34,14 +45,14 @@ final class Scene {
      *
      * @param kind the client's, as {@link Cluster#client} knows it
      */
-    static void play(Cluster cluster, String set, String kind, Function<Client, Store> stores) {
+    static void play(Cluster cluster, String set, String kind, Function<Client, Led> stores) {
         play(cluster, set, new String[] {kind}, stores);
     }
 
     /** @param client its kind, with its options */
-    static void play(Cluster cluster, String set, String[] client, Function<Client, Store> stores) {
+    static void play(Cluster cluster, String set, String[] client, Function<Client, Led> stores) {
         cluster.awaitReady(Await.LONG);
-        Store store = stores.apply(cluster.client(client));
+        Led store = stores.apply(cluster.client(client));
         store.allAgree();
         store.write(1);
 

@@ -177,11 +177,6 @@ class TakeOverBootTest {
         }
 
         @Override
-        public String leader() {
-            return client.ask("GET", SERVICE + "/_cat/master?h=node").trim();
-        }
-
-        @Override
         public void allAgree() {
             Await.success("three nodes have all copies", Await.LONG, () -> {
                 assertThat(client.ask("GET", SERVICE + "/_cat/health?h=status,node.total")
@@ -214,11 +209,6 @@ class TakeOverBootTest {
         public void read(int id) {
             assertThat(query("ALL", "SELECT id FROM shop.orders WHERE id = " + id))
                     .isEqualTo("[" + id + "]");
-        }
-
-        @Override
-        public String leader() {
-            throw new UnsupportedOperationException("no node leads");
         }
 
         @Override

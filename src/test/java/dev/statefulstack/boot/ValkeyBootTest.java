@@ -37,16 +37,6 @@ class ValkeyBootTest {
     }
 
     @Test
-    void aPrimaryIsReplacedAndNoWriteIsLost() {
-        isInstalled("Valkey", VALKEY, "Python's pip is not installed, which brings its programs");
-        try (Cluster cluster = new Cluster("valkey")) {
-            cluster.secret("production", "cache", Map.of("password", PASSWORD));
-            cluster.apply(THREE.yaml());
-            proveIt(cluster, SENTINELS, PASSWORD);
-        }
-    }
-
-    @Test
     void redisWithTlsAndProxies() throws Exception {
         isInstalled("Redis", "/usr/bin/redis-server", "Debian's package redis-server is not installed");
         isInstalled("HAProxy", "/usr/sbin/haproxy", "Debian's package haproxy is not installed");
@@ -193,7 +183,7 @@ class ValkeyBootTest {
         orders.read(1);
     }
 
-    record Orders(Cluster cluster, Client client, String server) implements Scene.Store {
+    record Orders(Cluster cluster, Client client, String server) implements Scene.Led {
         @Override
         public void write(int id) {
             assertThat(client.ask("write", server, "order-" + id, "value-" + id))

@@ -15,7 +15,7 @@ class ZooKeeperBootTest {
     void threeFormAnEnsemble() {
         try (Cluster cluster = new Cluster("zookeeper")) {
             cluster.apply(Mistakes.ZOOKEEPER_HIDDEN.good().get());
-            Scene.play(cluster, "zookeeper", "zookeeper", ZooKeeper::new);
+            Scene.forms(cluster, new ZooKeeper(cluster.client("zookeeper")));
         }
     }
 
@@ -38,16 +38,6 @@ class ZooKeeperBootTest {
         @Override
         public void read(int id) {
             assertThat(client.ask("read", CLIENT_SERVICE, "/order-" + id)).isEqualTo("value-" + id);
-        }
-
-        @Override
-        public String leader() {
-            for (int i = 0; i < 3; i++) {
-                if (client.ask("srvr", host(i)).contains("Mode: leader")) {
-                    return "zookeeper-" + i;
-                }
-            }
-            throw new AssertionError("no leader");
         }
 
         @Override

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param plan all that {@code plan} printed
  */
-record Procedure(String plan) {
+public record Procedure(String plan) {
     private static final String COMMANDS = " ".repeat(5);
 
     static Procedure of(Path old, Path now) {
@@ -27,7 +27,7 @@ record Procedure(String plan) {
     }
 
     /** The commands of all steps, as someone would copy them. */
-    String commands() {
+    public String commands() {
         int begin = plan.indexOf("\nWhat to do:\n");
         return begin < 0 && !plan.startsWith("What to do:\n")
                 ? ""

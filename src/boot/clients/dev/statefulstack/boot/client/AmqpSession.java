@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 
 /** A client of RabbitMQ; the first two arguments of each command are the server's address and the queue. */
 final class AmqpSession implements Main.Session {
@@ -35,11 +37,13 @@ final class AmqpSession implements Main.Session {
         }
         factory.setAutomaticRecoveryEnabled(false);
         factory.setConnectionTimeout(TIMEOUT_MILLIS);
+        factory.setChannelRpcTimeout(TIMEOUT_MILLIS);
         String queue = arguments.get(1);
         return switch (command) {
             case "declare" -> declare(factory, queue);
             case "write" -> write(factory, queue, arguments.get(2));
             case "read" -> read(factory, queue, arguments.get(2));
+            case "all" -> all(factory, queue);
             default -> throw new IllegalArgumentException(command);
         };
     }
@@ -64,6 +68,34 @@ final class AmqpSession implements Main.Session {
             channel.waitForConfirmsOrDie(TIMEOUT_MILLIS);
             return message;
         }
+    }
+
+    /** Empties the queue up to a mark, and fills it again: a consumer can hold only some messages without acknowledging them. */
+    private String all(ConnectionFactory factory, String queue) throws Exception {
+        String mark = write(factory, queue, "mark-" + System.nanoTime());
+        try (Connection connection = factory.newConnection();
+                Channel channel = connection.createChannel()) {
+            CompletableFuture<String> end = new CompletableFuture<>();
+            channel.basicQos(200);
+            channel.basicConsume(
+                    queue,
+                    false,
+                    (tag, delivery) -> {
+                        String message = new String(delivery.getBody(), StandardCharsets.UTF_8);
+                        if (!message.startsWith("mark-")) {
+                            received.addAll(List.of(message.split(" ")));
+                        }
+                        channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
+                        if (message.equals(mark)) {
+                            end.complete(mark);
+                        }
+                    },
+                    tag -> {});
+            end.get(1, TimeUnit.MINUTES);
+        }
+        String all = write(factory, queue, String.join(" ", received));
+        received.clear();
+        return all;
     }
 
     /** Takes all messages and acknowledges none, so that they stay in the queue. */

@@ -15,38 +15,52 @@ import java.util.stream.Collectors;
 
 /** A Cassandra client; the arguments of each command are the host, the data centre, the consistency, the statement. */
 final class CassandraSession implements Main.Session {
+    private CqlSession kept;
+
     @Override
     public String run(String command, List<String> arguments) throws Exception {
+        InetSocketAddress contact = new InetSocketAddress(arguments.get(0), 9042);
+        SimpleStatement statement =
+                SimpleStatement.newInstance(arguments.get(3)).setConsistencyLevel(consistency(arguments.get(2)));
+        if (command.equals("query-in-session")) {
+            // As an application: the driver has to follow the nodes to their new addresses.
+            if (kept == null) {
+                kept = connect(contact, arguments.get(1));
+            }
+            return rows(kept, statement.setTimeout(Duration.ofSeconds(5)));
+        }
+        try (CqlSession session = connect(contact, arguments.get(1))) {
+            return switch (command) {
+                case "query" -> rows(session, statement);
+                // Else the driver asks any node: this asks the one at the address.
+                case "query-there" -> rows(session, statement.setNode(there(session, contact)));
+                default -> throw new IllegalArgumentException(command);
+            };
+        }
+    }
+
+    private static CqlSession connect(InetSocketAddress contact, String dataCenter) {
         DriverConfigLoader options = DriverConfigLoader.programmaticBuilder()
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(20))
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofSeconds(10))
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, Duration.ofSeconds(10))
+                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
+                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
                 .build();
-        InetSocketAddress contact = new InetSocketAddress(arguments.get(0), 9042);
-        try (CqlSession session = CqlSession.builder()
+        return CqlSession.builder()
                 .addContactPoint(contact)
-                .withLocalDatacenter(arguments.get(1))
+                .withLocalDatacenter(dataCenter)
                 // The first user of a cluster that asks for one; others do not ask.
                 .withAuthCredentials("cassandra", "cassandra")
                 .withConfigLoader(options)
-                .build()) {
-            SimpleStatement statement = SimpleStatement.newInstance(arguments.get(3))
-                    .setConsistencyLevel(consistency(arguments.get(2)));
-            switch (command) {
-                case "query":
-                    break;
-                case "query-there":
-                    // Else the driver asks any node: this asks the one at the address.
-                    statement = statement.setNode(there(session, contact));
-                    break;
-                default:
-                    throw new IllegalArgumentException(command);
-            }
-            return session.execute(statement).all().stream()
-                    .map(CassandraSession::text)
-                    .collect(Collectors.toCollection(TreeSet::new))
-                    .toString();
-        }
+                .build();
+    }
+
+    private static String rows(CqlSession session, SimpleStatement statement) {
+        return session.execute(statement).all().stream()
+                .map(CassandraSession::text)
+                .collect(Collectors.toCollection(TreeSet::new))
+                .toString();
     }
 
     private static ConsistencyLevel consistency(String name) {

@@ -12,12 +12,19 @@ final class HttpSession implements Main.Session {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5)).build();
+
+    private final Duration limit;
+
+    /** @param options the seconds after which a request is given up */
+    HttpSession(List<String> options) {
+        limit = options.isEmpty() ? LIMIT : Duration.ofSeconds(Long.parseLong(options.get(0)));
+    }
 
     @Override
     public String run(String command, List<String> arguments) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(arguments.get(0)))
-                .timeout(LIMIT)
+                .timeout(limit)
                 .header("Content-Type", "application/json");
         request.method(
                 command,

@@ -2,8 +2,6 @@ package dev.statefulstack.boot.client;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -23,13 +20,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -41,6 +31,7 @@ final class KafkaSession implements Main.Session {
     private final AtomicLong longestPause = new AtomicLong();
     private volatile boolean writing;
     private Thread writer;
+    private KafkaProducer<String, String> kept;
 
     /** @param options settings of each client as key=value */
     KafkaSession(List<String> options) {
@@ -56,9 +47,9 @@ final class KafkaSession implements Main.Session {
             case "controllers" -> controllers(bootstrap);
             case "create" -> create(bootstrap, arguments.get(1));
             case "in-sync" -> inSync(bootstrap, arguments.get(1));
-            case "move" -> move(bootstrap, arguments.get(1), arguments.get(2));
-            case "allow" -> allow(bootstrap, arguments.get(1), arguments.get(2));
             case "write" -> write(bootstrap, arguments.get(1), Integer.parseInt(arguments.get(2)));
+            case "put" -> put(bootstrap, arguments.get(1), arguments.get(2));
+            case "all" -> all(bootstrap, arguments.get(1));
             case "start-writing" -> startWriting(bootstrap, arguments.get(1));
             case "stop-writing" -> stopWriting();
             case "pause" -> pause();
@@ -128,34 +119,6 @@ final class KafkaSession implements Main.Session {
         }
     }
 
-    /** Everything with a topic. */
-    private String allow(String bootstrap, String user, String topic) throws Exception {
-        try (Admin admin = Admin.create(properties(bootstrap))) {
-            AclBinding rule = new AclBinding(
-                    new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
-                    new AccessControlEntry("User:" + user, "*", AclOperation.ALL, AclPermissionType.ALLOW));
-            admin.createAcls(List.of(rule)).all().get(20, TimeUnit.SECONDS);
-            return user;
-        }
-    }
-
-    /** All partitions to these brokers; ends when they are there. */
-    private String move(String bootstrap, String topic, String ids) throws Exception {
-        List<Integer> brokers =
-                Arrays.stream(ids.split(",")).map(Integer::valueOf).toList();
-        try (Admin admin = Admin.create(properties(bootstrap))) {
-            Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
-            for (int partition = 0; partition < 3; partition++) {
-                moves.put(new TopicPartition(topic, partition), Optional.of(new NewPartitionReassignment(brokers)));
-            }
-            admin.alterPartitionReassignments(moves).all().get(20, TimeUnit.SECONDS);
-            while (!admin.listPartitionReassignments().reassignments().get(20, TimeUnit.SECONDS).isEmpty()) {
-                Thread.sleep(100);
-            }
-            return ids;
-        }
-    }
-
     /** For each partition the number of replicas and of those in sync. */
     private String inSync(String bootstrap, String topic) throws Exception {
         try (Admin admin = Admin.create(properties(bootstrap))) {
@@ -186,6 +149,35 @@ final class KafkaSession implements Main.Session {
             }
         }
         return Integer.toString(acknowledged.size());
+    }
+
+    private String put(String bootstrap, String topic, String value) throws Exception {
+        if (kept == null) {
+            kept = producer(bootstrap);
+        }
+        kept.send(new ProducerRecord<>(topic, value, value)).get(60, TimeUnit.SECONDS);
+        return value;
+    }
+
+    private String all(String bootstrap, String topic) {
+        List<String> values = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(properties(bootstrap), new StringDeserializer(), new StringDeserializer())) {
+            List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
+                    .map(each -> new TopicPartition(topic, each.partition()))
+                    .toList();
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+            while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
+                if (System.nanoTime() > limit) {
+                    throw new IllegalStateException("not read up to " + ends);
+                }
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> values.add(record.value()));
+            }
+        }
+        return values.toString();
     }
 
     /** Goes on until it is told to stop; what fails is tried no second time, and was not acknowledged. */

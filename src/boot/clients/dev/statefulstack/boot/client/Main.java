@@ -23,7 +23,7 @@ public final class Main {
                     case "zookeeper" -> new ZooKeeperSession();
                     case "amqp" -> new AmqpSession(options);
                     case "redis" -> new RedisSession(options);
-                    case "http" -> new HttpSession();
+                    case "http" -> new HttpSession(options);
                     default -> throw new IllegalArgumentException(arguments[0]);
                 };
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

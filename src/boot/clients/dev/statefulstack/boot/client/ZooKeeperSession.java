@@ -12,7 +12,7 @@ import org.apache.zookeeper.client.FourLetterWordMain;
 final class ZooKeeperSession implements Main.Session {
     private static final int TIMEOUT_MILLIS = 15_000;
 
-    private ZooKeeper reader;
+    private ZooKeeper session;
 
     @Override
     public String run(String command, List<String> arguments) throws Exception {
@@ -21,7 +21,13 @@ final class ZooKeeperSession implements Main.Session {
             return FourLetterWordMain.send4LetterWord(servers, 2181, command, false, TIMEOUT_MILLIS);
         }
         if (command.equals("read")) {
-            return read(servers, arguments.get(1));
+            return new String(synced(servers).getData(arguments.get(1), false, null), StandardCharsets.UTF_8);
+        }
+        if (command.equals("put")) {
+            return session(servers).create(arguments.get(1), null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        if (command.equals("children")) {
+            return synced(servers).getChildren(arguments.get(1), false).toString();
         }
         ZooKeeper client = new ZooKeeper(servers, TIMEOUT_MILLIS, event -> {});
         try {
@@ -44,13 +50,17 @@ final class ZooKeeperSession implements Main.Session {
         }
     }
 
-    /** With one session for all reads: there are hundreds, and a session takes a third of a second. */
-    private String read(String servers, String path) throws Exception {
-        if (reader == null) {
-            reader = new ZooKeeper(servers, TIMEOUT_MILLIS, event -> {});
+    /** One for as long as it lives: there are hundreds of requests, and a session takes a third of a second. */
+    private ZooKeeper session(String servers) throws Exception {
+        if (session == null || !session.getState().isAlive()) {
+            session = new ZooKeeper(servers, TIMEOUT_MILLIS, event -> {});
         }
-        // What a follower answers may be older than what the leader has.
-        reader.sync(path, (code, synced, context) -> {}, null);
-        return new String(reader.getData(path, false, null), StandardCharsets.UTF_8);
+        return session;
+    }
+
+    /** What a follower answers may be older than what the leader has. */
+    private ZooKeeper synced(String servers) throws Exception {
+        session(servers).sync("/", (code, path, context) -> {}, null);
+        return session;
     }
 }

@@ -1,0 +1,8 @@
+# RabbitMQ of Debian. A suite keeps only its newest version, so no more of it can be fixed.
+debian server sid 'rabbitmq-server=4.*'
+scripts server rabbitmq
+user server rabbitmq 999 /var/lib/rabbitmq
+chmod 1777 server/{etc,var/lib,var/log}/rabbitmq
+# Idle schedulers of Erlang spin, which takes the processor from the other nodes.
+image "rabbitmq:$(version_of rabbitmq-server)-management" '"Env":["PATH='$path'","HOME=/var/lib/rabbitmq","LANG=C.UTF-8",
+  "ERL_FLAGS=+sbwt none +sbwtdcpu none +sbwtdio none"],"Entrypoint":["docker-entrypoint.sh"],"Cmd":["rabbitmq-server"]' server

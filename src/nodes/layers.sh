@@ -1,0 +1,179 @@
+# For the scripts in images/. A layer is a folder that a script fills, or one of two that all share: "base" is a shell with the usual
+# tools, of this machine's Debian, and "java" its Java.
+. "$checkout/src/boot/debian.sh"
+
+# For what is downloaded or takes long to build.
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/images-$(uname -m)
+path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
+tools=(bash coreutils dash findutils grep hostname libc-bin mawk procps sed util-linux)
+
+# reads FILE...: the images are made again when one of these files or folders changes.
+reads() {
+  printf '%s\n' "$@" >>"$made/inputs"
+}
+
+# once FOLDER COMMAND...: unless the folder exists, the command fills it. It runs there.
+once() {
+  local folder=$1
+  shift
+  mkdir -p "$(dirname "$folder")"
+  (
+    flock 7
+    [ ! -d "$folder" ] || exit 0
+    rm -rf "$folder.new"
+    mkdir "$folder.new"
+    cd "$folder.new"
+    "$@"
+    mv "$folder.new" "$folder"
+  ) 7>"$folder.lock"
+}
+
+# skeleton LAYER: users, and what packages make with scripts, which do not run here.
+skeleton() {
+  local part
+  mkdir -p "$1"/{dev,etc,home,mnt,opt,proc,root,run,sys,tmp,usr/{bin,sbin,lib,lib64,local/bin},var/{tmp,lib,log}}
+  chmod 1777 "$1"/{tmp,var/tmp}
+  for part in bin sbin lib lib64; do ln -s "usr/$part" "$1/$part"; done
+  echo 'hosts: files dns' >"$1/etc/nsswitch.conf"
+  ln -s mawk "$1/usr/bin/awk"
+  user "$1" root 0 /root
+  user "$1" appuser 1000 /home
+}
+
+# user LAYER NAME ID HOME, with a group of the same name and id.
+user() {
+  echo "$2:x:$3:$3::$4:/bin/bash" >>"$1/etc/passwd"
+  echo "$2:x:$3:" >>"$1/etc/group"
+}
+
+# installed LAYER PACKAGE...: the files of this machine's packages and of what these need. It goes on top of "base".
+installed() {
+  local layer=$1 name
+  shift
+  mkdir -p "$layer"
+  dpkg-query -W "$@" >/dev/null
+  apt-cache depends --recurse --installed --no-recommends --no-suggests --no-conflicts --no-breaks --no-replaces --no-enhances "$@" |
+    grep '^[a-z0-9]' | sort -u | { xargs dpkg-query -L 2>/dev/null || true; } |
+    sed -E 's#^/(bin|sbin|lib|lib32|lib64|libx32)(/|$)#/usr/\1\2#' |
+    grep -vE '^/(usr/share/(doc|man|locale|info|lintian|fonts)|\.|usr/lib/python)|/(perl[^/]*|gconv)/' | sort -u |
+    while read -r name; do if [ -e "$name" ] || [ -L "$name" ]; then echo "${name#/}"; fi; done |
+    tar -C / --no-recursion -T - -cf - | tar -C "$layer" -xf - --keep-directory-symlink
+}
+
+# debian LAYER SUITE PACKAGE...: a whole system of that suite, with a shell, the usual tools and these packages. It needs no "base".
+debian() {
+  local layer=$1 package
+  shift
+  downloads=$cache/$1-$(sha256sum <<<"$* ${tools[*]}" | cut -c1-16)
+  once "$downloads" download "$@" "${tools[@]}"
+  skeleton "$layer"
+  for package in "$downloads"/*.deb; do
+    dpkg-deb --fsys-tarfile "$package" |
+      tar -C "$layer" -xf - --keep-directory-symlink --exclude=./usr/share/{doc,man,locale,info} --exclude=./dev --exclude=gconv
+  done
+}
+
+download() {
+  use_suite "$1" "$PWD/apt"
+  apt-get -qq install --download-only -y "${@:2}" >/dev/null
+  mv apt/archives/*.deb .
+  rm -rf apt
+}
+
+# version_of PACKAGE, of the last call of "debian", as its makers count: 9.1.2.
+version_of() {
+  dpkg-deb --field "$downloads/$1"_*.deb Version | sed -E 's/^[0-9]+://; s/[-+~].*//'
+}
+
+# scripts LAYER IMAGE: what stands in for the scripts of the makers' image, from src/boot/images.
+scripts() {
+  reads "$checkout/src/boot/images/$2"
+  mkdir -p "$1"
+  cp -a "$checkout/src/boot/images/$2/." "$1"
+}
+
+# jars LAYER MODULE PLACE: the jars of a module of src/boot at their place, and its classes in /opt/boot/classes.
+jars() {
+  local built=$checkout/target/boot/$2
+  reads "$built/lib"
+  mkdir -p "$1/$3" "$1/opt/boot"
+  cp -al "$built/lib/." "$1/$3"
+  if [ -d "$built/classes" ]; then
+    reads "$built/classes"
+    cp -al "$built/classes" "$1/opt/boot/classes"
+  fi
+}
+
+# jar_version MODULE ARTIFACT
+jar_version() {
+  basename "$checkout/target/boot/$1/lib/$2"-[0-9]*.jar .jar | sed "s/^$2-//"
+}
+
+shared_base() {
+  skeleton files
+  installed files "${tools[@]}"
+  ln -sfn dash files/usr/bin/sh
+  pack files >layer
+  rm -rf files
+}
+
+shared_java() {
+  local java
+  java=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
+  installed files "$(dpkg-query -S "$java/bin/java" | sed 's/:.*//')"
+  # Java's own classes, ready to use; the package makes the file when it is installed.
+  find "$java/lib/server" -name classes.jsa -exec cp {} "files$java/lib/server" ';'
+  mkdir -p files/usr/local/bin
+  # These servers live for a minute and have little to do, so the start is what costs: no second compiler, no verifier, a serial collector.
+  cat >files/usr/local/bin/java <<END
+#!/bin/bash
+exec $java/bin/java -XX:TieredStopAtLevel=1 -XX:+NeverActAsServerClassMachine -XX:NewRatio=7 -XX:-UsePerfData \\
+  -XX:-PrintWarnings -Xverify:none "\$@"
+END
+  chmod +x files/usr/local/bin/java
+  pack files >layer
+  rm -rf files
+}
+
+# Stores its input, and prints the hash.
+blob() {
+  local file hash
+  file=$(mktemp "$made/work/blob.XXXXXX")
+  hash=$(tee "$file" | openssl dgst -sha256 -r | cut -d' ' -f1)
+  ln "$file" "$store/blobs/sha256/$hash" 2>/dev/null || [ -e "$store/blobs/sha256/$hash" ]
+  echo "$hash"
+}
+
+# All files are root's. Same input, same bytes.
+pack() {
+  tar -C "$1" --sort=name --mtime=@0 --numeric-owner --owner=0 --group=0 -cf - . | blob
+}
+
+# describe TYPE HASH: the fields by which OCI refers to a blob.
+describe() {
+  echo "blobs/sha256/$2" >>"$made/blobs"
+  echo "\"mediaType\":\"application/vnd.oci.image.$1\",\"digest\":\"sha256:$2\",\"size\":$(stat -c %s "$store/blobs/sha256/$2")"
+}
+
+# image NAME SETTINGS LAYER...: NAME is as manifests write it, and its tag is the version that is in it. SETTINGS are the fields of an
+# image's config, in JSON.
+image() {
+  local name=$1 settings=$2 part hash shared layers='' ids=''
+  for part in "${@:3}"; do
+    if [ -d "$part" ]; then
+      hash=$(pack "$part")
+    else
+      shared=$store/shared/$part-$(sha256sum <"$here/layers.sh" | cut -c1-16)
+      once "$shared" "shared_$part"
+      hash=$(cat "$shared/layer")
+    fi
+    layers+="{$(describe layer.v1.tar "$hash")}," ids+="\"sha256:$hash\","
+  done
+  hash=$(blob <<<"{\"architecture\":\"$(dpkg --print-architecture)\",\"os\":\"linux\",\"config\":{$settings},
+    \"rootfs\":{\"type\":\"layers\",\"diff_ids\":[${ids%,}]}}")
+  hash=$(blob <<<"{\"schemaVersion\":2,\"config\":{$(describe config.v1+json "$hash")},\"layers\":[${layers%,}]}")
+  echo "$name" >>"$made/names"
+  [[ $name == */* ]] || name=library/$name
+  [[ ${name%%/*} == *.* ]] || name=docker.io/$name
+  echo "{$(describe manifest.v1+json "$hash"),\"annotations\":{\"io.containerd.image.name\":\"$name\"}}" >>"$made/manifests"
+}

@@ -1,0 +1,94 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.Golden;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.cassandra.CassandraStack;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Cassandra on real nodes, with three replicas of each row. */
+class CassandraNodesTest {
+    private static final String SERVICE = "cassandra.production.svc.cluster.local";
+    private static final CassandraStack THREE =
+            StatefulStack.cassandra("cassandra").namespace("production").replicas(3);
+
+    @Test
+    void noAcknowledgedWriteIsLost() throws IOException {
+        try (Scenario scenario = new Scenario("cassandra")) {
+            Client client = start(scenario, Golden.read("cassandra", "three-nodes"));
+            scenario.deleteByForce("cassandra-2");
+            scenario.drainNodeOf("cassandra-1");
+            // Cassandra's default, which the tests' image shortens: a node with a new disk looks for its former one in
+            // this time.
+            scenario.update(
+                    "an update",
+                    THREE.jvmOption("-Dcassandra.ring_delay_ms=30000").yaml());
+            scenario.loseDisk("cassandra-0");
+            hasItsOwnCopy(scenario, "cassandra-0");
+
+            // Maven Central has no cqlsh, so the client sends the statement.
+            query(client, "ONE", Pages.block("cassandra", "cqlsh").split("'", -1)[1]);
+        }
+    }
+
+    /** After a node has left, one with a new disk does not guess which was its own: a person has to remove it. */
+    @Test
+    @Tag("release")
+    void itGrowsShrinksAndNeedsAPersonForALostDisk() throws IOException {
+        try (Scenario scenario = new Scenario("cassandra")) {
+            // So that two fit on a node.
+            CassandraStack three = THREE.memory("2Gi").foundingReplicas(3);
+            start(scenario, three.yaml());
+            scenario.update("a fourth node", three.replicas(4).yaml());
+            scenario.update("three again", three.yaml());
+            scenario.typeStepsFrom(three.image("cassandra:4.1.11").yaml());
+            scenario.expecting("the container cassandra ends again and again")
+                    .stage("the disk of cassandra-2 is lost", () -> {
+                        scenario.deleteDisk("cassandra-2");
+                        scenario.awaitCause("pod cassandra-2: the container cassandra ends again and again");
+                        List<String> commands =
+                                Pages.block("cassandra", "removenode").lines().toList();
+                        String id = scenario.type(commands.get(0) + " | awk '/^DN/ { print $(NF - 1) }'")
+                                .strip();
+                        scenario.type(commands.get(1).replace("HOST-ID", id));
+                    });
+            hasItsOwnCopy(scenario, "cassandra-2");
+        }
+    }
+
+    private static Client start(Scenario scenario, String yaml) throws IOException {
+        scenario.start(yaml);
+        Client client = scenario.client("cassandra");
+        query(
+                client,
+                "ALL",
+                "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}");
+        query(client, "ALL", "CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY)");
+        query(client, "ALL", "CREATE TABLE IF NOT EXISTS shop.unread (id int PRIMARY KEY)");
+        query(client, "ALL", "INSERT INTO shop.unread (id) VALUES (1)");
+        scenario.keepWriting(
+                number -> client.ask(
+                        "query-in-session",
+                        SERVICE,
+                        "dc1",
+                        "QUORUM",
+                        "INSERT INTO shop.orders (id) VALUES (" + number + ")"),
+                () -> client.ask("query", SERVICE, "dc1", "QUORUM", "SELECT id FROM shop.orders"));
+        return client;
+    }
+
+    /** Of a row that no read has repaired. */
+    private static void hasItsOwnCopy(Scenario scenario, String pod) {
+        assertThat(scenario.type(
+                        "kubectl -n production exec " + pod + " -c cassandra -- nodetool getsstables shop unread 1"))
+                .contains("-Data.db");
+    }
+
+    private static void query(Client client, String consistency, String statement) {
+        client.insist("query-in-session", SERVICE, "dc1", consistency, statement);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.statefulstack.nodes;
+
+import dev.statefulstack.boot.Await;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+/** A program in a pod: a line in, a line out. */
+public final class Client {
+    /** Makes bash such a program: each line is a command. */
+    static final String SHELL = """
+            while IFS= read -r line; do
+              if said=$(eval "$line" 2>&1 </dev/null); then word=ok; else word=failed; fi
+              echo "$word ${said//$'\\n'/ }"
+            done
+            """;
+
+    /** No drain takes the pod of a DaemonSet. Its name and its image are missing. */
+    static final String POD = """
+            apiVersion: apps/v1
+            kind: DaemonSet
+            metadata: {name: NAME, namespace: production}
+            spec:
+              selector: {matchLabels: {client: NAME}}
+              template:
+                metadata: {labels: {client: NAME}}
+                spec:
+                  nodeSelector: {kubernetes.io/hostname: node-0}
+                  terminationGracePeriodSeconds: 1
+                  securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+                  containers:
+                  - name: client
+                    image: IMAGE
+                    command: [sleep, infinity]
+                    resources: {requests: {cpu: 0, memory: 0}, limits: {memory: 1Gi}}
+                    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+            """;
+
+    private final Process process;
+    private final PrintStream commands;
+    private final BufferedReader answers;
+
+    Client(Process process) {
+        this.process = process;
+        commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+        answers = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * The answer to a command.
+     *
+     * @throws AssertionError with the client's message where it could not be done
+     */
+    public synchronized String ask(String... words) {
+        commands.println(Namespace.in(String.join("\t", words)));
+        try {
+            String answer = answers.readLine();
+            if (answer == null || !answer.startsWith("ok ")) {
+                throw new AssertionError(String.join(" ", words) + ": " + answer);
+            }
+            return answer.substring(3);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Asks until it can be done. */
+    public String insist(String... words) {
+        return Await.success(String.join(" ", words), Await.LONG, Scenario.PAUSE, () -> ask(words));
+    }
+
+    void end() {
+        RealNodes.end(process);
+    }
+}

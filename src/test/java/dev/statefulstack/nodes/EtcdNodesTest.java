@@ -1,0 +1,82 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.Golden;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.etcd.EtcdStack;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** etcd on real nodes. */
+class EtcdNodesTest {
+    private static final String KEYS = "http://etcd.production.svc.cluster.local:2379/v3/kv/";
+    private static final String ETCDCTL = "kubectl -n production exec etcd-1 -c etcd -- etcdctl ";
+    private static final EtcdStack FOUNDED =
+            StatefulStack.etcd("etcd").namespace("production").founded();
+
+    @Test
+    void noAcknowledgedWriteIsLost() throws IOException {
+        try (Scenario scenario = new Scenario("etcd")) {
+            start(scenario);
+            scenario.deleteByForce(leader(scenario));
+            scenario.drainNodeOf(leader(scenario));
+            scenario.update("an update", FOUNDED.yaml());
+            scenario.expecting("the container etcd ends again and again").stage("the disk of etcd-0 is lost", () -> {
+                scenario.deleteDisk("etcd-0");
+                scenario.awaitCause("pod etcd-0: the container etcd ends again and again");
+                String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
+                        .strip();
+                scenario.type(Pages.block("day-90", "member remove").replace(" ID", " " + id));
+                scenario.deleteDisk("etcd-0");
+            });
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void itGrowsAndShrinks() throws IOException {
+        try (Scenario scenario = new Scenario("etcd")) {
+            start(scenario);
+            scenario.afterEachStage(() -> members(scenario, 4));
+            scenario.update(
+                    "a fourth member",
+                    FOUNDED.replicas(4)
+                            .allow("quorum-even", "on the way to five")
+                            .yaml());
+            scenario.afterEachStage(() -> members(scenario, 3));
+            scenario.update("three again", FOUNDED.yaml());
+        }
+    }
+
+    private static void start(Scenario scenario) throws IOException {
+        // The image has only etcd's own programs.
+        scenario.cannotAnswer("-- (hostname|getent) ");
+        scenario.afterEachStage(() -> members(scenario, 3));
+        scenario.start(Golden.read("etcd", "three-members"));
+        Client client = scenario.client("http", "5");
+        scenario.keepWriting(
+                number -> client.ask(
+                        "POST",
+                        KEYS + "put",
+                        "{\"key\": \"" + Base64.getEncoder().encodeToString(number.getBytes(StandardCharsets.UTF_8))
+                                + "\"}"),
+                () -> scenario.type(ETCDCTL.replace("etcd-1", "etcd-0") + "get '' --prefix --keys-only"));
+    }
+
+    private static void members(Scenario scenario, int number) {
+        assertThat(scenario.type(ETCDCTL + "member list").lines())
+                .hasSize(number)
+                .allMatch(line -> line.contains(", started, "));
+    }
+
+    private static String leader(Scenario scenario) {
+        return scenario.type("until " + ETCDCTL
+                        + "endpoint status --cluster >status && grep -q ', true, ' status; do sleep 1; done\n"
+                        + "grep -m 1 ', true, ' status | grep -o 'etcd-[0-9]'")
+                .strip();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.Golden;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.stack.Environment;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Kafka on real nodes. */
+class KafkaNodesTest {
+    private static final String BOOTSTRAP = "kafka.production.svc.cluster.local:9092";
+    private static final String IN_FIRST = "kubectl -n production exec kafka-0 -c kafka -- ";
+    private static final KafkaStack THREE =
+            StatefulStack.kafka("kafka").namespace("production").replicas(3);
+
+    @Test
+    void noAcknowledgedWriteIsLost() throws IOException {
+        try (Scenario scenario = new Scenario("kafka")) {
+            start(scenario, "combined-apache-3.9-plaintext");
+            scenario.update("an upgrade from 3.9 to 4.4", Golden.read("kafka", "combined-apache-4.4-plaintext"));
+            assertThat(scenario.type(
+                            IN_FIRST + "/opt/kafka/bin/kafka-features.sh --bootstrap-server localhost:9091 describe"))
+                    .as("what the last step of the upgrade has switched on")
+                    .containsPattern("metadata.version.*FinalizedVersionLevel: 4.4")
+                    .containsPattern("share.version.*FinalizedVersionLevel: [1-9]")
+                    .containsPattern("kraft.version.*FinalizedVersionLevel: 0");
+            scenario.deleteByForce("kafka-2");
+            scenario.drainNodeOf("kafka-1");
+            scenario.loseDisk("kafka-0");
+            scenario.update("one more broker", THREE.moreBrokers(1).yaml());
+            scenario.eventually(
+                    "no replica lags",
+                    () -> assertThat(scenario.type(Pages.block("day-90", "--under-replicated")))
+                            .isEmpty());
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void aBrokerLeavesAndAllStopAtOnce() throws IOException {
+        try (Scenario scenario = new Scenario("kafka")) {
+            Client client = start(scenario, "combined-apache-4.4-plaintext");
+            scenario.update("one more broker", THREE.moreBrokers(1).yaml());
+            scenario.update("three again", THREE.yaml());
+            assertThat(client.insist("brokers", BOOTSTRAP).split(",")).hasSize(3);
+            scenario.stage(
+                    "all stop at once",
+                    () -> scenario.type("kubectl -n production delete pod kafka-{0,1,2} --grace-period=30"));
+        }
+    }
+
+    private static Client start(Scenario scenario, String golden) throws IOException {
+        scenario.start(Golden.read("kafka", golden));
+        Client client = scenario.client("kafka");
+        client.ask("create", BOOTSTRAP, "orders");
+        scenario.repeats("--verify", "in progress");
+        scenario.afterEachStage(
+                () -> assertThat(client.ask("in-sync", BOOTSTRAP, "orders")).isEqualTo("3/3"));
+        Client writer = scenario.client("kafka");
+        scenario.keepWriting(
+                number -> writer.ask("put", BOOTSTRAP, "orders", number), () -> client.ask("all", BOOTSTRAP, "orders"));
+        return client;
+    }
+
+    @Test
+    @Tag("release")
+    void theCommandsForUsersPermissionsAndCertificates() throws IOException {
+        KafkaStack kafka = THREE.replicas(1)
+                .dedicatedControllers(1)
+                .tls("kafka-tls")
+                .scram("kafka-users", "alice", "orders")
+                .memberPasswords("kafka-members")
+                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .config("super.users", "User:inter_broker_user;User:controller_user;User:alice");
+        try (Scenario scenario = new Scenario("kafka")) {
+            scenario.certificate("kafka-tls", kafka.certificateNames());
+            scenario.type("""
+                    kubectl -n production create secret generic kafka-users --from-literal={alice,orders}=change-me
+                    kubectl -n production create secret generic kafka-members --from-literal={inter-broker,controller}-password=secret
+                    """);
+            // The doctor reads no Secret, so it cannot log in.
+            scenario.cannotAnswer("kafka-metadata-quorum");
+            scenario.start(kafka.yaml());
+            String jobsEnd = "kubectl -n production wait jobs --all --for=condition=Complete --timeout=10m";
+            scenario.type(jobsEnd);
+
+            topicsOf(scenario, "alice");
+            scenario.type(Pages.block("kafka", "--list").replace("--list", "--create --topic orders"));
+            assertThat(topicsOf(scenario, "orders")).isBlank();
+            assertThat(topicsOf(scenario, "alice")).contains("orders");
+            scenario.type(Pages.block("kafka", "kafka-acls.sh"));
+            assertThat(topicsOf(scenario, "orders")).contains("orders");
+
+            scenario.certificate("kafka-tls", kafka.certificateNames());
+            scenario.eventually(
+                    "the new certificate is in the pod",
+                    () -> scenario.type(
+                            "kubectl -n production exec kafka-broker-100 -c kafka -- cat /etc/statefulstack/tls/client/tls.crt | cmp - tls.crt"));
+            scenario.type(Pages.block("day-90", "create job") + jobsEnd);
+            scenario.eventually("the broker shows it", () -> scenario.type("""
+                    address=$(kubectl -n production get pod kafka-broker-100 -o jsonpath={.status.podIP})
+                    openssl s_client -connect $address:9092 | openssl x509 | cmp - tls.crt
+                    """));
+        }
+    }
+
+    private static String topicsOf(Scenario scenario, String user) {
+        scenario.file(
+                "client.properties", Pages.block("kafka", "sasl.jaas.config").replace("alice", user));
+        return scenario.type(Pages.block("kafka", "--list"));
+    }
+
+    /**
+     * OpenShift adds a user and a group of the namespace's range to pods that name none. Source: openshift/cluster-kube-apiserver-operator,
+     * the policy restricted-v2.
+     */
+    @Test
+    void itRunsAsAnyUserThatTheClusterGives() throws IOException {
+        long given = 1_000_680_000;
+        KafkaStack kafka = THREE.replicas(1).edit(StatefulSet.class, "kafka", set -> {
+            PodSecurityContext security = set.getSpec().getTemplate().getSpec().getSecurityContext();
+            assertThat(security.getRunAsUser()).isNull();
+            security.setRunAsUser(given);
+            security.setFsGroup(given);
+        });
+        try (Scenario scenario = new Scenario("kafka")) {
+            scenario.start(Environment.only(kafka).openShift().yaml());
+            assertThat(scenario.type(IN_FIRST + "sh -c 'id -u; id -g; ls -A /var/lib/kafka/data/kafka-log'"))
+                    .startsWith(given + "\n0\n")
+                    .contains("meta.properties");
+        }
+    }
+}

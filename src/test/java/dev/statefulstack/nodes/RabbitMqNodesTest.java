@@ -1,0 +1,77 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.Golden;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.rabbitmq.RabbitMqStack;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** RabbitMQ on real nodes, with a quorum queue. */
+class RabbitMqNodesTest {
+    private static final RabbitMqStack THREE =
+            StatefulStack.rabbitmq("rabbitmq").namespace("production").replicas(3);
+
+    @Test
+    void noAcknowledgedWriteIsLost() throws IOException {
+        try (Scenario scenario = new Scenario("rabbitmq")) {
+            // Its pods have an init container, which once hid this cause.
+            scenario.apply(Golden.read("rabbitmq", "three-nodes"));
+            scenario.awaitCause("it is not created: MountVolume.SetUp failed .* secret \"rabbitmq\" not found");
+            start(scenario.expecting("it is not created: MountVolume.SetUp failed"));
+            scenario.deleteByForce(leader(scenario));
+            scenario.drainNodeOf(leader(scenario));
+            scenario.update("an update", THREE.memory("1536Mi").yaml());
+            scenario.stage(
+                    "the disk of rabbitmq-0 is lost", () -> scenario.type(Pages.block("rabbitmq", "delete pvc")));
+            assertThat(scenario.type(Pages.block("rabbitmq", "cluster_status")).lines())
+                    .filteredOn(line -> line.startsWith("rabbit@"))
+                    .hasSize(9);
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void itGrowsShrinksAndStopsAsAWhole() throws IOException {
+        try (Scenario scenario = new Scenario("rabbitmq")) {
+            start(scenario);
+            scenario.afterEachStage(() -> replicas(scenario, 4));
+            scenario.update("a fourth node", THREE.replicas(4).yaml());
+            scenario.afterEachStage(() -> replicas(scenario, 3));
+            scenario.update("three again", THREE.yaml());
+            scenario.typeStepsFrom(THREE.image("rabbitmq:4.2.8-management").yaml());
+            scenario.stage(
+                    "all stop at once",
+                    () -> scenario.type("kubectl -n production delete pod rabbitmq-{0,1,2} --grace-period=1"));
+        }
+    }
+
+    private static void start(Scenario scenario) throws IOException {
+        scenario.type(Pages.block("rabbitmq", "create secret"));
+        scenario.start(Golden.read("rabbitmq", "three-nodes"));
+        String uri =
+                "amqp://admin:" + scenario.secret("rabbitmq", "password") + "@rabbitmq.production.svc.cluster.local";
+        Client client = scenario.client("amqp");
+        client.insist("declare", uri, "orders");
+        scenario.afterEachStage(() -> replicas(scenario, 3));
+        scenario.keepWriting(
+                number -> client.ask("write", uri, "orders", number), () -> client.ask("all", uri, "orders"));
+    }
+
+    private static void replicas(Scenario scenario, int number) {
+        assertThat(queue(scenario, "online").split(",")).hasSize(number);
+    }
+
+    private static String leader(Scenario scenario) {
+        return queue(scenario, "leader").replaceAll("^rabbit@([^.]+)\\..*", "$1");
+    }
+
+    private static String queue(Scenario scenario, String column) {
+        return scenario.type(
+                        "kubectl -n production exec rabbitmq-0 -c rabbitmq -- rabbitmqctl -q list_queues --no-table-headers "
+                                + column)
+                .strip();
+    }
+}

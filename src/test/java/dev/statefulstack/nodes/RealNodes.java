@@ -1,0 +1,151 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.boot.Await;
+import dev.statefulstack.kube.ControlPlane.Result;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * The cluster of {@code src/nodes}: real kubelets run real containers. Each JVM starts its own, which ends with it, however that
+ * ends. Where {@code src/nodes/cluster.sh start} has started one, the tests take that.
+ */
+public final class RealNodes {
+    /** A pod may take ten minutes to stop. It only matters where something is wrong. */
+    public static final Duration LONG = Duration.ofMinutes(15);
+
+    private static @Nullable RealNodes running;
+
+    private final Path folder;
+
+    private RealNodes(String name) {
+        folder = Path.of("target", name).toAbsolutePath();
+    }
+
+    /** Starts it if it does not run yet; ends a test that this machine cannot run, and says why. */
+    public static synchronized RealNodes get() {
+        if (running == null) {
+            RealNodes nodes = new RealNodes("nodes");
+            if (nodes.call("runs").exitCode() != 0) {
+                nodes = new RealNodes("nodes-" + ProcessHandle.current().pid());
+                nodes.start();
+            }
+            running = nodes;
+        }
+        return running;
+    }
+
+    private void start() {
+        String missing = call("missing").success().strip();
+        if (!missing.isEmpty()) {
+            String said = "tests on real nodes are left out: " + missing;
+            System.out.println(said);
+            if ("true".equals(System.getenv("CI"))) {
+                throw new AssertionError("in CI nothing is left out. " + said);
+            }
+            throw new TestAbortedException(said);
+        }
+        try {
+            Path ready = folder.resolve("ready");
+            Files.deleteIfExists(ready);
+            Path log = Path.of(folder + ".log");
+            Process process = script(
+                            "hold", Long.toString(ProcessHandle.current().pid()))
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            Await.until(
+                    "all nodes are ready",
+                    LONG,
+                    () -> Files.exists(ready) || !process.isAlive(),
+                    () -> "see " + folder);
+            assertThat(ready)
+                    .as("%s; see also %s/log", Files.readString(log), folder)
+                    .exists();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Gives all nodes the images of these scripts in {@code src/nodes/images}.
+     *
+     * @return their names, with the versions that are in them
+     */
+    public List<String> images(String... scripts) {
+        List<String> names = new ArrayList<>();
+        for (String script : scripts) {
+            Result result = call("images", script);
+            assertThat(result.exitCode())
+                    .as("images of %s: %s", script, result.err())
+                    .isZero();
+            names.addAll(result.out().lines().toList());
+        }
+        return names;
+    }
+
+    /** Runs what a user would type, where {@code kubectl} and {@code statefulstack} work; the first command that fails ends it. */
+    public Result run(String commands) {
+        String command = "statefulstack() { java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp '"
+                + System.getProperty("java.class.path") + "' dev.statefulstack.Main \"$@\"; }\n" + commands;
+        return call("run", "bash", "-e", "-o", "pipefail", "-c", command);
+    }
+
+    /** A new folder among the cluster's logs. */
+    Path newFolder(String prefix) throws IOException {
+        return Files.createTempDirectory(folder, prefix + "-");
+    }
+
+    ProcessBuilder script(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("bash", "src/nodes/cluster.sh"));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("NODES_FOLDER", folder.toString());
+        // Java would say on its standard error that it has read them.
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        return builder;
+    }
+
+    private Result call(String... arguments) {
+        try {
+            Path out = Files.createTempFile("nodes", ".out");
+            Path err = Files.createTempFile("nodes", ".err");
+            Process process = script(arguments)
+                    .redirectOutput(out.toFile())
+                    .redirectError(err.toFile())
+                    .start();
+            try {
+                process.getOutputStream().close();
+                if (!process.waitFor(LONG.toSeconds(), TimeUnit.SECONDS)) {
+                    return new Result(-1, Files.readString(out), Files.readString(err) + "it has not ended in " + LONG);
+                }
+                return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
+            } finally {
+                end(process);
+                Files.delete(out);
+                Files.delete(err);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    static void end(Process process) {
+        if (process.isAlive()) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+}

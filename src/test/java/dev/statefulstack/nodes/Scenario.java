@@ -1,0 +1,339 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.boot.Await;
+import dev.statefulstack.kube.ControlPlane.Result;
+import dev.statefulstack.kube.Procedure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The life of a system in the namespace {@code production}, which enforces {@code restricted}, stage by stage.
+ *
+ * <p>During a stage the doctor may name no false cause. After it all pods are ready, {@code doctor --ask-servers} has no complaint,
+ * {@code plan --live} finds no difference, the client writes again, and all that was ever acknowledged is there.
+ */
+public final class Scenario implements AutoCloseable {
+    /** Between two tries: each takes the processor from the servers. */
+    static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private static final int SECONDS_BETWEEN_ROUNDS = 6;
+    private static final Pattern END_OF_COMMAND = Pattern.compile("(?<![&|\\\\])\n");
+    private static final Pattern IMAGE = Pattern.compile("(?m)(?<= image: )\\S+:\\S+$");
+
+    private final RealNodes cluster = RealNodes.get();
+    private final String system;
+    private final List<String> images = new ArrayList<>();
+    private final List<Client> clients = new ArrayList<>();
+    private final Map<String, Pattern> repeated = new HashMap<>();
+    private final Path folder;
+    private final Rounds rounds;
+    private @Nullable Writes writes;
+    private Runnable caughtUp = () -> {};
+    private String unanswered = "";
+    private boolean mayLose;
+
+    /** The arguments are scripts in {@code src/nodes/images}. */
+    public Scenario(String system, String... moreImages) throws IOException {
+        this.system = system;
+        folder = cluster.newFolder(system);
+        rounds = new Rounds(cluster, folder);
+        // What a run has left that was killed.
+        type(Namespace.DELETE);
+        images.addAll(cluster.images(system));
+        images.addAll(cluster.images(moreImages));
+        type(Namespace.CREATE);
+        say(String.join(", ", images) + "; logs in " + folder);
+    }
+
+    /** Runs commands in the scenario's own folder. */
+    public Result run(String commands) {
+        return cluster.run("cd '" + folder + "'\n" + Namespace.in(commands));
+    }
+
+    /** Runs commands that have to succeed, and returns what they print. */
+    public String type(String commands) {
+        Result result = run(commands);
+        assertThat(result.exitCode())
+                .as("%s%n%s%s%s", commands, result.out(), result.err(), rounds.lastReport())
+                .isZero();
+        return result.out();
+    }
+
+    /** Writes a file into that folder. An image that could not be made gets the tag of the version that could. */
+    public String file(String name, String text) {
+        String made = IMAGE.matcher(text).replaceAll(image -> made(image.group()));
+        try {
+            Files.writeString(folder.resolve(name), Namespace.in(made));
+            return name;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The same image, else one of its series, else one of its repository. */
+    private String made(String image) {
+        return Stream.of(image, image.replaceFirst("[^.:]*$", ""), image.replaceFirst("[^:]*$", ""))
+                .flatMap(prefix -> images.stream().filter(each -> each.startsWith(prefix)))
+                .findFirst()
+                .orElse(image);
+    }
+
+    /** Creates or renews a Secret with a certificate that signs itself. */
+    public void certificate(String secret, List<String> names) {
+        type("""
+                [ -e tls.key ] || openssl genpkey -algorithm RSA -out tls.key
+                openssl req -x509 -key tls.key -subj /CN=server -addext 'subjectAltName=DNS:%s' -out tls.crt
+                [ -e ca.crt ] || cp tls.crt ca.crt
+                kubectl -n production create secret generic %s --from-file=tls.key,tls.crt,ca.crt --dry-run=client -o yaml | kubectl apply -f -
+                """.formatted(String.join(",DNS:", names), secret));
+    }
+
+    public String secret(String name, String key) {
+        return type("kubectl -n production get secret " + name + " -o jsonpath={.data." + key + "} | base64 -d");
+    }
+
+    /** The client of {@code src/boot/clients}, with its protocol and options. */
+    public Client client(String... arguments) throws IOException {
+        List<String> program = new ArrayList<>(List.of("client"));
+        program.addAll(List.of(arguments));
+        return client("boot/client:1", program);
+    }
+
+    /** A client that runs each command with bash, in a pod of this image. */
+    public Client shell(String image) throws IOException {
+        return client(image, List.of("bash", "-c", Client.SHELL));
+    }
+
+    private Client client(String image, List<String> program) throws IOException {
+        String name = "client-" + image.replaceAll(".*/|:.*|[^a-z0-9]", "");
+        type("kubectl apply -f "
+                + file(name + ".yaml", Client.POD.replace("NAME", name).replace("IMAGE", image))
+                + "\nkubectl -n production rollout status daemonset/" + name);
+        ProcessBuilder exec =
+                cluster.script("run", "kubectl", "-n", Namespace.NAME, "exec", "-i", "daemonset/" + name, "--");
+        exec.command().addAll(program);
+        Client client = new Client(exec.redirectError(
+                        folder.resolve("client-" + clients.size() + ".log").toFile())
+                .start());
+        clients.add(client);
+        return client;
+    }
+
+    /**
+     * From now on a client writes.
+     *
+     * @param write stores a number; an {@link AssertionError} means that it was not acknowledged
+     * @param read a text with all numbers that are stored, and no other
+     */
+    public void keepWriting(Consumer<String> write, Supplier<String> read) {
+        writes = new Writes(write, read);
+        writes.longestWait();
+    }
+
+    /** What an operator waits for after each stage, besides ready pods: an assertion that all members have caught up. */
+    public void afterEachStage(Runnable assertion) {
+        caughtUp = assertion;
+    }
+
+    /** The questions of the doctor that these pods cannot answer, as a regular expression for a part of the command. */
+    public void cannotAnswer(String questions) {
+        unanswered = questions;
+    }
+
+    /** In the next stage the doctor may name a cause that begins so, because it is true. A regular expression. */
+    public Scenario expecting(String cause) {
+        rounds.expect(cause);
+        return this;
+    }
+
+    /** In the next stage lost writes are only counted, because the server does not promise to keep them. */
+    public Scenario mayLoseWrites() {
+        mayLose = true;
+        return this;
+    }
+
+    /** Applies manifests, and does not wait. kubectl must have no warning. */
+    public void apply(String yaml) {
+        run("kubectl apply -f " + file("manifests.yaml", yaml)).success();
+    }
+
+    public void start(String yaml) {
+        stage("the first start", () -> apply(yaml));
+    }
+
+    public void deleteByForce(String pod) {
+        stage(
+                "a pod is deleted by force",
+                () -> type("kubectl -n production delete pod " + pod + " --force --grace-period=0"));
+    }
+
+    public void drainNodeOf(String pod) {
+        String get = "kubectl -n production get pod " + pod + " -o jsonpath=";
+        String node = type(get + "{.spec.nodeName}");
+        String only = Namespace.sharesTheCluster()
+                ? " --pod-selector=app.kubernetes.io/instance="
+                        + type(get + "'{.metadata.labels.app\\.kubernetes\\.io/instance}'")
+                : "";
+        // On a small machine the other nodes have no room, and the pod waits until its own is back.
+        expecting("no node takes it: .* unschedulable").stage("a node is drained", () -> {
+            try {
+                type(Pages.block("day-90", "kubectl drain").strip().replace("NODE", node) + only);
+            } finally {
+                type("kubectl uncordon " + node);
+            }
+        });
+    }
+
+    public void loseDisk(String pod) {
+        stage("the disk of " + pod + " is lost", () -> deleteDisk(pod));
+    }
+
+    /** The commands of Day 90, as a part of a stage. */
+    public void deleteDisk(String pod) {
+        // Kubernetes deletes the claim only after the pod, and cannot make the next pod before.
+        expecting(".*(pvc|persistentvolumeclaim) \\S+ is being deleted");
+        type(Pages.block("day-90", "delete pvc").replace("cassandra-1", pod));
+    }
+
+    /** Goes to other manifests by the steps of {@code plan --live}, word by word. */
+    public void update(String what, String yaml) {
+        follow(what, "--live " + file("manifests.yaml", yaml));
+    }
+
+    /** Types the steps from manifests whose image is not here to those that run. It proves the commands, and not the upgrade. */
+    public void typeStepsFrom(String older) throws IOException {
+        Files.writeString(folder.resolve("older.yaml"), Namespace.in(older));
+        follow("the commands of an upgrade", "older.yaml manifests.yaml");
+    }
+
+    /** For a step that tells its reader to look: commands with these words are typed again while they print that. */
+    public void repeats(String words, String whilePrinting) {
+        repeated.put(words, Pattern.compile(whilePrinting));
+    }
+
+    private void follow(String what, String versions) {
+        String plan = type("statefulstack plan --fail-on none " + versions + " | tee -a plan.log");
+        String commands = new Procedure(plan).commands();
+        assertThat(commands).as(plan).isNotEmpty();
+        stage(what, () -> END_OF_COMMAND.splitAsStream(commands).forEach(this::typeStep));
+    }
+
+    private void typeStep(String command) {
+        String printed = type(command);
+        repeated.forEach((words, unfinished) -> {
+            if (command.contains(words) && unfinished.matcher(printed).find()) {
+                eventually(command, () -> assertThat(type(command)).doesNotContainPattern(unfinished));
+            }
+        });
+    }
+
+    /** Does something to the system, waits until it has recovered, and checks it. */
+    public void stage(String what, Runnable action) {
+        long begin = System.nanoTime();
+        if (writes != null) {
+            writes.begin();
+        }
+        watch(action);
+        Await.success(
+                "all pods are ready after: " + what,
+                RealNodes.LONG,
+                PAUSE,
+                () -> assertThat(rounds.look()).as(rounds::lastReport).isTrue());
+        eventually("all have caught up after: " + what, caughtUp);
+        String result = writes == null ? "" : "; longest wait %.1f s".formatted(writes.longestWait());
+        eventually("the doctor has no complaint after: " + what, this::askServers);
+        assertThat(type("statefulstack plan --live manifests.yaml")).as(what).isEqualTo("nothing changes\n");
+        if (writes != null) {
+            Set<Integer> lost = writes.lost();
+            assertThat(mayLose || lost.isEmpty())
+                    .as("%s: acknowledged and lost: %s", what, lost)
+                    .isTrue();
+            result += "; lost " + lost.size() + " of " + writes.acknowledged();
+        }
+        say(what + ": " + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s" + result);
+        mayLose = false;
+        rounds.expectNothing();
+    }
+
+    /** Waits until an assertion holds. */
+    public void eventually(String what, Runnable assertion) {
+        Await.success(what, Await.LONG, PAUSE, () -> {
+            assertion.run();
+            return "";
+        });
+    }
+
+    /** Waits until the doctor names a cause. A regular expression. */
+    public void awaitCause(String cause) {
+        eventually(
+                "the doctor says: " + cause,
+                () -> assertThat(run("statefulstack doctor -n production --ask-servers")
+                                .out())
+                        .containsPattern("  cause: .*" + cause));
+    }
+
+    private void askServers() {
+        String report = type("statefulstack doctor -n production --ask-servers --timeout=120 | tee -a asked.log");
+        assertThat(report).containsPattern("(?m)^asked: \\d+ questions in running pods; answers: [1-9]");
+        assertThat(report.lines().filter(line -> line.startsWith("  asked: ")))
+                .as(report)
+                .allMatch(line -> !unanswered.isEmpty()
+                        && Pattern.compile(unanswered).matcher(line).find());
+    }
+
+    private void watch(Runnable action) {
+        FutureTask<String> task = new FutureTask<>(action, "");
+        new Thread(task, "operator").start();
+        try {
+            while (true) {
+                try {
+                    task.get(SECONDS_BETWEEN_ROUNDS, TimeUnit.SECONDS);
+                    return;
+                } catch (TimeoutException e) {
+                    rounds.look();
+                }
+            }
+        } catch (InterruptedException | ExecutionException e) {
+            throw new AssertionError(e.getMessage(), e);
+        } finally {
+            task.cancel(true);
+        }
+    }
+
+    private void say(String line) {
+        System.out.println(system + " on real nodes: " + line);
+    }
+
+    @Override
+    public void close() {
+        if (writes != null) {
+            writes.stop();
+        }
+        clients.forEach(Client::end);
+        // The kubelets delete them with the pods.
+        run("cp -al ../node-?/logs/production_* .");
+        type(Namespace.DELETE);
+        assertThat(rounds.falseReports())
+                .as("reports of the doctor with a false cause")
+                .isEmpty();
+    }
+}

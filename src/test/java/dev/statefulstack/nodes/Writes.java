@@ -1,0 +1,97 @@
+package dev.statefulstack.nodes;
+
+import dev.statefulstack.boot.Await;
+import java.io.UncheckedIOException;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Writes one number after the other, at most ten a second, and knows which were acknowledged. */
+final class Writes {
+    private static final long PAUSE_NANOS = 100_000_000;
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    /** So many have to succeed one after the other: a Service may still lead some of them to a broken member. */
+    private static final int IN_A_ROW = 10;
+
+    private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
+    private final Set<Integer> reported = new TreeSet<>();
+    private final Supplier<String> read;
+    private volatile boolean stopped;
+    private volatile String refusal = "";
+    private int inARow;
+    private long last = System.nanoTime();
+    private long longest;
+
+    Writes(Consumer<String> write, Supplier<String> read) {
+        this.read = read;
+        Thread thread = new Thread(() -> writeOn(write), "writer");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void writeOn(Consumer<String> write) {
+        for (int number = 1; !stopped; number++) {
+            try {
+                write.accept(Integer.toString(number));
+                acknowledged.add(number);
+                note(true);
+            } catch (AssertionError | UncheckedIOException e) {
+                refusal = String.valueOf(e.getMessage());
+                note(false);
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    private synchronized void note(boolean isAcknowledged) {
+        inARow = isAcknowledged ? inARow + 1 : 0;
+        if (isAcknowledged) {
+            long now = System.nanoTime();
+            longest = Math.max(longest, now - last);
+            last = now;
+        }
+    }
+
+    private synchronized boolean goOn() {
+        return inARow >= IN_A_ROW;
+    }
+
+    /** Forgets the waits so far. */
+    synchronized void begin() {
+        last = System.nanoTime();
+        longest = 0;
+    }
+
+    /** The longest time between two acknowledged writes, in seconds. It waits until writes go on. */
+    double longestWait() {
+        note(false);
+        Await.until("writes go on", Await.LONG, this::goOn, () -> refusal);
+        synchronized (this) {
+            return longest / 1e9;
+        }
+    }
+
+    /** Reads all, and returns the acknowledged numbers that are missing for the first time. */
+    Set<Integer> lost() {
+        Set<Integer> lost = new TreeSet<>(acknowledged);
+        NUMBER.matcher(Await.success("all is read", Await.LONG, Scenario.PAUSE, read::get))
+                .results()
+                .forEach(number -> lost.remove(Integer.valueOf(number.group())));
+        lost.removeAll(reported);
+        reported.addAll(lost);
+        return lost;
+    }
+
+    int acknowledged() {
+        return acknowledged.size();
+    }
+
+    void stop() {
+        stopped = true;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.Golden;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.zookeeper.ZooKeeperStack;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** ZooKeeper on real nodes. */
+class ZooKeeperNodesTest {
+    private static final String SERVICE = "zookeeper.production.svc.cluster.local:2181";
+    private static final ZooKeeperStack THREE =
+            StatefulStack.zookeeper("zookeeper").namespace("production");
+
+    @Test
+    void noAcknowledgedWriteIsLost() throws IOException {
+        try (Scenario scenario = new Scenario("zookeeper")) {
+            Client client = start(scenario);
+            scenario.afterEachStage(() -> followers(client, 2));
+            scenario.deleteByForce(leader(client));
+            scenario.drainNodeOf(leader(client));
+            scenario.update("an update", THREE.memory("1536Mi").yaml());
+            scenario.loseDisk("zookeeper-0");
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void itGrowsAndShrinks() throws IOException {
+        try (Scenario scenario = new Scenario("zookeeper")) {
+            Client client = start(scenario);
+            scenario.afterEachStage(() -> followers(client, 3));
+            scenario.update("a fourth server", THREE.replicas(4).yaml());
+            scenario.afterEachStage(() -> followers(client, 2));
+            scenario.update("three again", THREE.yaml());
+        }
+    }
+
+    private static Client start(Scenario scenario) throws IOException {
+        scenario.start(Golden.read("zookeeper", "three-servers"));
+        Client writer = scenario.client("zookeeper");
+        scenario.keepWriting(
+                number -> writer.ask("put", SERVICE, "/" + number), () -> writer.ask("children", SERVICE, "/"));
+        return scenario.client("zookeeper");
+    }
+
+    private static void followers(Client client, int number) {
+        assertThat(client.ask("mntr", host(leader(client)))).contains("zk_synced_followers\t" + number);
+    }
+
+    private static String leader(Client client) {
+        return Stream.of("zookeeper-0", "zookeeper-1", "zookeeper-2", "zookeeper-3")
+                .filter(pod -> client.ask("srvr", host(pod)).contains("Mode: leader"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String host(String pod) {
+        return pod + ".zookeeper-headless.production.svc.cluster.local";
+    }
+}
