@@ -5,7 +5,7 @@
 #   programs.sh path PROGRAM       where it is or would be
 #   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes
 #
-# PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, or helm. They lie in the user's cache, so that every
+# PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, kubectl, helm, or state-metrics. They lie in the user's cache, so that every
 # checkout with the same sources finds them.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -18,14 +18,21 @@ path() {
 modules() {
   case $1 in
     check-oldest) echo oldest ;;
-    helm | cluster) echo "$1" ;;
+    # Keep the versions of their libraries the same: then these are compiled once.
+    helm | cluster | state-metrics) echo "$1" ;;
+    kubectl) echo cluster ;;
     *) echo go ;;
   esac
 }
 
-# Helm is built as it is published.
 package() {
-  if [ "$1" = helm ]; then echo helm.sh/helm/v3/cmd/helm; else echo "./${1%-oldest}"; fi
+  case $1 in
+    helm) echo helm.sh/helm/v3/cmd/helm ;;
+    # Not a part of the cluster: tests call it thousands of times, and a program with all servers in it starts slowly.
+    kubectl) echo k8s.io/kubernetes/cmd/kubectl ;;
+    state-metrics) echo k8s.io/kube-state-metrics/v2 ;;
+    *) echo "./${1%-oldest}" ;;
+  esac
 }
 
 build() {
@@ -33,15 +40,16 @@ build() {
   binary=$(path "$program")
   if [ -x "$binary" ]; then return; fi
   version=$(sed -n 's/^require k8s.io\/kubernetes //p; s/^\tk8s.io\/kubernetes //p; s/^\thelm.sh\/helm\/v3 //p' "$(modules "$program").mod")
-  echo "building $program $version from its sources; the first time takes some minutes" >&2
+  echo "building $program from its sources; the first time takes some minutes" >&2
   mkdir -p "$(dirname "$binary")"
   # Without inlining and debug information, the compiler needs a third less time, and that is most of what a test run pays.
   # It uses all processors for minutes, so it lets everything else go first.
-  nice go build -modfile "$(modules "$program").mod" -buildvcs=false -trimpath -o "$binary.new" "-gcflags=all=-l -dwarf=false" \
+  # With more memory, it collects less garbage.
+  GOGC=400 nice go build -modfile "$(modules "$program").mod" -buildvcs=false -trimpath -o "$binary.$$" "-gcflags=all=-l -dwarf=false" \
     -ldflags "-s -w -X k8s.io/component-base/version.gitVersion=$version" "$(package "$program")"
   # Other checkouts may still use theirs.
   find "$(dirname "$binary")" -name "$program-????????????????" -mtime +7 -delete
-  mv "$binary.new" "$binary"
+  mv "$binary.$$" "$binary"
 }
 
 # The published Kubernetes requires its own libraries as v0.0.0; their real version has the same minor and patch.
