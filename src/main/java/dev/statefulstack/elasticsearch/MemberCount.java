@@ -46,7 +46,8 @@ final class MemberCount {
                             Remedy.steps().then(Kubectl.rolled(set.after())));
         }
         String removed = String.join(",", set.removedPods());
-        Remedy remedy = Remedy.steps();
+        // Else shards return to a member that is about to stop.
+        Remedy remedy = Remedy.steps().then(List.of(Kubectl.gone(set.before(), set.removedPods())));
         String password = server.hasPassword()
                 ? " Set PASSWORD to the password of " + server.product().admin() + " before."
                 : "";

@@ -157,6 +157,7 @@ public final class RabbitMq {
             commands.addAll(run(set, set.before().firstPod(), "rabbitmq-queues", "grow", node(set, pod), "all"));
         }
         return Remedy.steps()
+                .then(Kubectl.rolled(set.after()))
                 .after("Queues stay on the old nodes. Give quorum queues a replica on the new ones.", commands);
     }
 
