@@ -28,8 +28,7 @@ missing() {
   for program in apt-get curl dpkg-deb flock ip nsenter openssl setpriv unshare java; do
     command -v "$program" >/dev/null || { echo "$program is not installed"; return; }
   done
-  [ -x "$(bash "$checkout/src/kube/programs.sh" path cluster)" ] || command -v go >/dev/null ||
-    { echo "Go is not installed, which builds Kubernetes' programs"; return; }
+  command -v go >/dev/null || { echo "Go is not installed, which builds Kubernetes' programs"; return; }
   dpkg-query -S "$(readlink -f "$(command -v java)")" >/dev/null 2>&1 || { echo 'its images take the Java of a package of Debian, such as openjdk-17-jre-headless'; return; }
   . "$here/groups.sh"
   if ! has_version_1 && ! [ -d /run/systemd/system ]; then echo 'control groups of version 2 come from systemd, which does not run'; return; fi
@@ -64,7 +63,7 @@ prepare() {
   if [ $# -gt 0 ]; then maven=("$1/bin/mvn" "-Dmaven.repo.local=$2"); fi
   if [ "${3:-}" = 'offline true' ]; then maven+=(--offline); fi
   "${maven[@]}" -q --batch-mode -f "$checkout/src/boot/pom.xml" -pl '!cassandra-4.1,!opensearch-2.19' process-classes
-  bash "$checkout/src/kube/programs.sh" build cluster
+  bash "$checkout/src/kube/programs.sh" build cluster kubectl
   unpack
 }
 
@@ -92,7 +91,7 @@ hold() {
   rm -rf "$folder"
   mkdir -p "$folder/bin"
   ln -s "$(bash "$checkout/src/kube/programs.sh" path cluster)" "$folder/bin/cluster"
-  printf '#!/bin/sh\nGOGC=800 exec %s kubectl "$@"\n' "$folder/bin/cluster" >"$folder/bin/kubectl"
+  printf '#!/bin/sh\nGOGC=400 exec "%s" "$@"\n' "$(bash "$checkout/src/kube/programs.sh" path kubectl)" >"$folder/bin/kubectl"
   chmod +x "$folder/bin/kubectl"
   echo $$ >"$folder/holder"
   . "$here/groups.sh"

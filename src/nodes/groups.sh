@@ -36,6 +36,8 @@ enter_group() {
         cat "$place/../cpuset.cpus" >"$place/cpuset.cpus"
         cat "$place/../cpuset.mems" >"$place/cpuset.mems"
       fi
+      # Else all its programs together get as much of a busy processor as one thread beside them.
+      if [ -e "$place/cpu.shares" ]; then echo 4096 >"$place/cpu.shares"; fi
       echo "$BASHPID" >"$place/cgroup.procs"
     done
     exec "$@"

@@ -60,7 +60,7 @@ exec 9<>open
 server() {
   local name=$1
   shift
-  GOGC=200 setsid "$@" >>"logs/$name.log" 2>&1 <&9 &
+  GOGC=400 setsid "$@" >>"logs/$name.log" 2>&1 <&9 &
 }
 
 # The kubelet wants these values of the kernel, which are the whole machine's: it sees them, and nothing is changed.

@@ -34,7 +34,7 @@ public final class Client {
                   - name: client
                     image: IMAGE
                     command: [sleep, infinity]
-                    resources: {requests: {cpu: 0, memory: 0}, limits: {memory: 1Gi}}
+                    resources: {requests: {cpu: 200m, memory: 0}, limits: {memory: 1Gi}}
                     securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
             """;
 
