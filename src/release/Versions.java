@@ -63,7 +63,7 @@ class Versions {
     private static void compare(Releases known, String text, List<String> behind) {
         Matcher series = SERIES.matcher(text);
         while (series.find()) {
-            Version start = Version.parse(series.group(1));
+            Version start = Version.parse(series.group(1) + (series.group(1).contains(".") ? "" : ".0"));
             Version latest = Version.parse(field(series.group(2), "latest"));
             if (start == null || latest == null || !start.isAtLeast(known.first())) {
                 continue;

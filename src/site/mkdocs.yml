@@ -75,6 +75,7 @@ nav:
       - Elasticsearch: from-bitnami-elasticsearch.md
       - ZooKeeper: from-bitnami-zookeeper.md
       - etcd: from-bitnami-etcd.md
+      - PostgreSQL: from-bitnami-postgresql.md
       - RabbitMQ: from-bitnami-rabbitmq.md
       - Valkey and Redis: from-bitnami-valkey.md
   - Systems:
@@ -83,6 +84,7 @@ nav:
       - Elasticsearch: elasticsearch.md
       - ZooKeeper: zookeeper.md
       - etcd: etcd.md
+      - PostgreSQL: postgresql.md
       - RabbitMQ: rabbitmq.md
       - Valkey and Redis: valkey.md
       - Any other system: any-system.md

@@ -7,6 +7,7 @@ import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.lint.Lint;
+import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import dev.statefulstack.systems.Systems;
 import dev.statefulstack.valkey.ValkeyStack;
@@ -58,6 +59,11 @@ public final class StatefulStack {
     /** A RabbitMQ cluster. The name is that of the client Service and the StatefulSet. */
     public static RabbitMqStack rabbitmq(String name) {
         return RabbitMqStack.named(name);
+    }
+
+    /** PostgreSQL with replicas and failover. The name is that of the primary's Service and the StatefulSet. */
+    public static PostgreSqlStack postgresql(String name) {
+        return PostgreSqlStack.named(name);
     }
 
     /** A Valkey: a primary and replicas, with Sentinels that replace a lost primary. */

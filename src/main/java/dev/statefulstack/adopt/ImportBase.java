@@ -136,6 +136,16 @@ public abstract class ImportBase<S extends StackBase<S>> {
         return false;
     }
 
+    /** Whether the stack can stand for a set with one of its images. */
+    protected boolean fits(Member member) {
+        return true;
+    }
+
+    /** The version of the stack's image that goes on with the data of a release. */
+    protected String version(Member release) {
+        return release.version();
+    }
+
     /** Whether the set is the cluster's first one, whatever it is called. */
     protected boolean isFirst(Member member) {
         return false;
@@ -199,7 +209,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     boolean knows(List<Member> sets) {
-        return new KnownCluster<>(this, sets).fits();
+        return fits(sets.get(0)) && new KnownCluster<>(this, sets).fits();
     }
 
     boolean runs(Workload set) {

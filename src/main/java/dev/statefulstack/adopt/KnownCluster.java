@@ -101,6 +101,6 @@ public final class KnownCluster<S extends StackBase<S>> {
                 Objects.requireNonNull(ImportBase.made(system.empty(name, true)).image());
         // With what stands around the version: v3.6.4, 4.3.2-management.
         return official.repository() + ":"
-                + String.valueOf(official.tag()).replace(String.valueOf(official.version()), main.version());
+                + String.valueOf(official.tag()).replace(String.valueOf(official.version()), system.version(main));
     }
 }

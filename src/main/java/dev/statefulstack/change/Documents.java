@@ -4,6 +4,7 @@ import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.PodReferences;
 import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -81,7 +82,7 @@ public final class Documents {
         if (selector.isEmpty()) {
             return List.of();
         }
-        Map<String, String> written = new HashMap<>(selector);
+        Map<String, String> written = new HashMap<>(Labels.withoutState(selector));
         String pod = written.remove(POD_NAME);
         List<Workload> candidates = workloads.getOrDefault(namespace, List.of());
         for (Map.Entry<String, String> label : written.entrySet()) {

@@ -64,6 +64,12 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
         return null;
     }
 
+    /** What to write instead of an image that is not the system's, whose name has this last part. */
+    protected String otherImage(String last) {
+        return "name one that ends in /" + last
+                + ", or describe the members of another image with StatefulStack.of(name)";
+    }
+
     /** Whether members decide by majority. Default: yes. */
     protected boolean votes() {
         return true;
@@ -92,7 +98,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
 
     @Override
     protected final List<Rule> changeRules() {
-        return SystemSpec.CHANGE_RULES;
+        return system.changes().rules();
     }
 
     @Override
@@ -121,9 +127,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
                     IMAGE,
                     settings.imageSetting(),
                     "'" + settings.imageText() + "' is not an official image of " + system.name(),
-                    "name one that ends in /"
-                            + (isOfSystem ? last : system.images().get(0))
-                            + ", or describe the members of another image with StatefulStack.of(name)"));
+                    otherImage(isOfSystem ? last : system.images().get(0))));
         } else if (oldest != null && (version == null || !version.isAtLeast(oldest))) {
             report.add(settings.finding(
                     VERSION,

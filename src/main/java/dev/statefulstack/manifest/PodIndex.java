@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ public final class PodIndex {
     public List<Workload> selectedBy(String namespace, Map<String, String> selector) {
         List<Workload> candidates = List.of();
         int fewest = Integer.MAX_VALUE;
-        for (Map.Entry<String, String> label : selector.entrySet()) {
+        for (Map.Entry<String, String> label : Labels.withoutState(selector).entrySet()) {
             List<Workload> some = byLabel.getOrDefault(key(namespace, label), List.of());
             if (some.size() < fewest) {
                 fewest = some.size();

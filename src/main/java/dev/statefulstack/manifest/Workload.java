@@ -3,6 +3,7 @@ package dev.statefulstack.manifest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -191,6 +192,9 @@ public record Workload(Document document, MapNode template) {
 
     /** Whether equality-based {@code selector} selects pods with {@code labels}; an empty one selects none here. */
     public static boolean selects(Map<String, String> selector, Map<String, String> labels) {
-        return !selector.isEmpty() && labels.entrySet().containsAll(selector.entrySet());
+        return !selector.isEmpty()
+                && labels.entrySet()
+                        .containsAll((labels.containsKey(Labels.STATE) ? selector : Labels.withoutState(selector))
+                                .entrySet());
     }
 }

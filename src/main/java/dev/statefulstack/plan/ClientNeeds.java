@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param ca the certificates that the server's is checked with; null where no option names their Secret
  * @param users those whose passwords are in Secrets, by name; null where nobody logs in
  * @param options what to call on the stack for TLS and users; null where it has no option for them
+ * @param sql null where it is no SQL server
  */
 public record ClientNeeds(
         @Nullable String protocol,
         boolean encrypted,
         Env.@Nullable SecretKey ca,
         @Nullable Map<String, User> users,
-        @Nullable String options) {
+        @Nullable String options,
+        @Nullable SqlAddresses sql) {
     /** Nothing, or nothing that the stack knows of. */
     public static final ClientNeeds UNKNOWN = new ClientNeeds(null, false, null, null, null);
 
@@ -44,6 +46,21 @@ public record ClientNeeds(
     public static ClientNeeds of(
             String protocol, @Nullable String tls, @Nullable Map<String, User> users, @Nullable String options) {
         return new ClientNeeds(protocol, tls != null, Env.SecretKey.of(tls, Certificate.CA), users, options);
+    }
+
+    /** Of a server that speaks no SQL. */
+    public ClientNeeds(
+            @Nullable String protocol,
+            boolean encrypted,
+            Env.@Nullable SecretKey ca,
+            @Nullable Map<String, User> users,
+            @Nullable String options) {
+        this(protocol, encrypted, ca, users, options, null);
+    }
+
+    /** The same of an SQL server. */
+    public ClientNeeds with(SqlAddresses addresses) {
+        return new ClientNeeds(protocol, encrypted, ca, users, options, addresses);
     }
 
     /** The only user of a system, or none that is known where the password is null. */

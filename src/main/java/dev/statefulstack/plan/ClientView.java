@@ -1,6 +1,8 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +106,50 @@ public final class ClientView implements Env.Source {
 
     /** The one address that stands for all members: {@code kafka.production.svc.cluster.local:9092}. */
     public String address() {
-        return host + ":" + port.number();
+        return needs.sql() == null ? host + ":" + port.number() : needs.sql().hosts();
+    }
+
+    /**
+     * The JDBC URL of a database of PostgreSQL, without user and password. Add parameters with an ampersand.
+     *
+     * @throws IllegalStateException if the stack is another system
+     */
+    public String jdbcUrl(String database) {
+        return "jdbc:" + url(database, sql().jdbc());
+    }
+
+    /**
+     * The same for {@code psql} and all drivers that are built on libpq.
+     *
+     * @throws IllegalStateException if the stack is another system
+     */
+    public String libpqUrl(String database) {
+        return url(database, sql().libpq());
+    }
+
+    /**
+     * The same PostgreSQL for clients that only read, and can do with data that is a moment old.
+     *
+     * @throws IllegalStateException if the stack is another system
+     */
+    public ClientView forReads() {
+        SqlAddresses reads = sql().reads();
+        return reads == null ? this : new ClientView(host, hosts, ports, port, namespace, any -> needs.with(reads));
+    }
+
+    private String url(String database, String parameters) {
+        if (database == null || database.isEmpty()) {
+            throw new IllegalArgumentException("a URL of " + this + " needs the name of a database");
+        }
+        return protocol() + "://" + address() + "/"
+                + URLEncoder.encode(database, StandardCharsets.UTF_8).replace("+", "%20") + "?" + parameters;
+    }
+
+    private SqlAddresses sql() {
+        if (needs.sql() == null) {
+            throw new IllegalStateException(this + " is no SQL server; call .address() or .members()");
+        }
+        return needs.sql();
     }
 
     /**

@@ -42,6 +42,11 @@ public record Group(
         return new Group(kind, identity, ports, container.withEnv(env), storage, lifecycle, zone, labels, wave);
     }
 
+    /** The same group with other volumes. */
+    public Group withStorage(Storage other) {
+        return new Group(kind, identity, ports, container, other, lifecycle, zone, labels, wave);
+    }
+
     /** The same group in a plan for another image and other files. */
     Group withLabels(Labels own) {
         return new Group(kind, identity, ports, container, storage, lifecycle, zone, own, wave);

@@ -79,7 +79,11 @@ public record ImageReference(
 
     /** What the tag shows; null where it is no version. */
     public @Nullable Version version() {
-        String tag = tag();
-        return tag == null ? null : Version.parse(tag.startsWith("v") ? tag.substring(1) : tag);
+        return Version.parse(bareTag());
+    }
+
+    /** The tag without the letters that some makers write before the version; empty where there is none. */
+    public String bareTag() {
+        return tag == null ? "" : tag.substring(tag.startsWith("v") ? 1 : tag.startsWith("pg") ? 2 : 0);
     }
 }

@@ -40,6 +40,12 @@ public record Labels(
     /** The label of Services through which measurements are collected: other Services have the same pods behind them. */
     public static final String SCRAPE = OWN + "scrape";
 
+    /** The label that running members give their own pods, so no template has it. Services may select it. */
+    public static final String STATE = OWN + "state";
+
+    /** The {@link #STATE} of the one member that takes writes. Its successor takes the label away from it. */
+    public static final String PRIMARY = "primary";
+
     /** The annotation of a StatefulSet that goes on with the volumes of a release, whose name it has. */
     public static final String TAKES_OVER = OWN + "takes-over";
 
@@ -120,5 +126,15 @@ public record Labels(
 
     private static Map<String, String> sorted(Map<String, String> map) {
         return Collections.unmodifiableMap(new TreeMap<>(map));
+    }
+
+    /** What a selector asks of a template of pods: all but the {@link #STATE}. */
+    public static Map<String, String> withoutState(Map<String, String> selector) {
+        if (!selector.containsKey(STATE)) {
+            return selector;
+        }
+        Map<String, String> written = new TreeMap<>(selector);
+        written.remove(STATE);
+        return written;
     }
 }

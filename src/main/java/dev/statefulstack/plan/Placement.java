@@ -18,7 +18,8 @@ public record Placement(
         ZoneSpread zones,
         @Nullable String serviceAccount,
         List<String> pullSecrets,
-        @Nullable String priorityClass) {
+        @Nullable String priorityClass,
+        Rights rights) {
     /** Whether members must be spread evenly over zones. */
     public enum ZoneSpread {
         /** As evenly as there is room. */
@@ -31,5 +32,17 @@ public record Placement(
         nodeSelector = Collections.unmodifiableMap(new TreeMap<>(nodeSelector));
         tolerations = List.copyOf(tolerations);
         pullSecrets = List.copyOf(pullSecrets);
+    }
+
+    /** With these rights for the user's account, or for a new one of that name. */
+    Placement withRights(String account, List<Rights.Grant> grants) {
+        return new Placement(
+                nodeSelector,
+                tolerations,
+                zones,
+                serviceAccount == null ? account : serviceAccount,
+                pullSecrets,
+                priorityClass,
+                new Rights(serviceAccount == null, grants));
     }
 }

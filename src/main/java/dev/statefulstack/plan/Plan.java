@@ -113,6 +113,21 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         return withGroups(alike).without(ServicePlan.Kind.MEMBERS);
     }
 
+    /** The same plan with one more Service. */
+    public Plan withService(ServicePlan service) {
+        return with(
+                groups(),
+                joined(parts.accesses(), List.of(service)),
+                parts.configs(),
+                parts.tasks(),
+                parts.certificates());
+    }
+
+    /** The same plan for members that call the API server. */
+    public Plan withRights(List<Rights.Grant> grants) {
+        return new Plan(site, labels, placement.withRights(labels.stack(), grants), protection, parts);
+    }
+
     /** The same plan with these tasks. */
     public Plan withTasks(List<Task> tasks) {
         return with(groups(), parts.accesses(), parts.configs(), tasks, parts.certificates());

@@ -24,7 +24,7 @@ public record Releases(String image, String product, Version first, List<Series>
     }
 
     /**
-     * Versions with the same first two numbers.
+     * Versions with the same first two numbers; with the same first one, where versions have only two.
      *
      * @param newest the newest patch version
      * @param until the day on which its makers stop to mend it, such as {@code 2027-07-15}; empty where they have not said
@@ -38,7 +38,11 @@ public record Releases(String image, String product, Version first, List<Series>
         /** Such as {@code 3.6}. */
         @Override
         public String toString() {
-            return newest.major() + "." + newest.minor();
+            return isMajor() ? Integer.toString(newest.major()) : newest.major() + "." + newest.minor();
+        }
+
+        private boolean isMajor() {
+            return newest.text().indexOf('.') == newest.text().lastIndexOf('.');
         }
     }
 
@@ -90,7 +94,8 @@ public record Releases(String image, String product, Version first, List<Series>
     /** The series of the version; null where it is not in the list. */
     public @Nullable Series of(Version version) {
         for (Series each : series) {
-            if (each.newest().major() == version.major() && each.newest().minor() == version.minor()) {
+            if (each.newest().major() == version.major()
+                    && (each.isMajor() || each.newest().minor() == version.minor())) {
                 return each;
             }
         }

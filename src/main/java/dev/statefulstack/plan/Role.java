@@ -30,6 +30,6 @@ public record Role(Map<String, String> labels) {
     }
 
     public boolean covers(Role other) {
-        return other.labels.entrySet().containsAll(labels.entrySet());
+        return other.labels.entrySet().containsAll(Labels.withoutState(labels).entrySet());
     }
 }

@@ -49,11 +49,27 @@ public record Storage(
      *
      * @param seeded whether it begins with what the image has at the path
      * @param additions what is added at the end of the image's files, by their names; only where it is seeded
+     * @param inMemory whether it counts as the container's memory, and takes nothing of the node's disk
      */
     public record Scratch(
-            String name, String mountPath, String sizeLimit, boolean seeded, Map<String, String> additions) {
+            String name,
+            String mountPath,
+            String sizeLimit,
+            boolean seeded,
+            Map<String, String> additions,
+            boolean inMemory) {
         public Scratch {
             additions = Collections.unmodifiableMap(new TreeMap<>(additions));
+        }
+
+        /** On the node's disk. */
+        public Scratch(String name, String mountPath, String sizeLimit, boolean seeded, Map<String, String> additions) {
+            this(name, mountPath, sizeLimit, seeded, additions, false);
+        }
+
+        /** An empty one in memory. */
+        public static Scratch ofMemory(String name, String mountPath, String sizeLimit) {
+            return new Scratch(name, mountPath, sizeLimit, false, Collections.emptyMap(), true);
         }
 
         /** With the files as they are in the image, or with none. */
@@ -78,6 +94,8 @@ public record Storage(
         public enum Source {
             CONFIG_MAP,
             SECRET,
+            /** A directory with one key of a Secret, which the kubelet keeps up to date. */
+            WATCHED_SECRET,
             /**
              * A key of a Secret, copied to memory before the member starts, so that only its user can read it: what is
              * mounted from a Secret belongs to root, and the member's group can read it. The image needs the command

@@ -58,6 +58,7 @@ final class Pods {
         PodSpec pod = spec(group.container(), group.storage(), group.zone());
         pod.setTerminationGracePeriodSeconds((long) group.lifecycle().stop().grace());
         pod.setTopologySpreadConstraints(spread(group));
+        pod.setAutomountServiceAccountToken(!plan.placement().rights().grants().isEmpty());
         List<io.fabric8.kubernetes.api.model.Container> before = copies(group);
         for (Container.Step step : group.lifecycle().before()) {
             before.add(container(group.container().running(step), group.storage()));
@@ -360,7 +361,7 @@ final class Pods {
     private static long scratch(Storage storage) {
         long bytes = 0;
         for (Storage.Scratch scratch : storage.scratch()) {
-            bytes += Objects.requireNonNull(Quantities.parseBytes(scratch.sizeLimit()));
+            bytes += scratch.inMemory() ? 0 : Objects.requireNonNull(Quantities.parseBytes(scratch.sizeLimit()));
         }
         for (Storage.Copy copy : storage.copies()) {
             bytes += Objects.requireNonNull(Quantities.parseBytes(copy.sizeLimit()));

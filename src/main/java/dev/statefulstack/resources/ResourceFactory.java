@@ -38,6 +38,9 @@ public final class ResourceFactory {
 
     private List<HasMetadata> build() {
         List<HasMetadata> resources = new ArrayList<>();
+        if (!plan.placement().rights().grants().isEmpty()) {
+            new Accounts(this, plan).addTo(resources);
+        }
         for (ConfigData config : plan.parts().configs()) {
             resources.add(configMap(config));
         }

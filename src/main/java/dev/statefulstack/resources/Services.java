@@ -36,6 +36,10 @@ final class Services {
                 // The type follows from the way in.
             }
         }
+        if (Labels.PRIMARY.equals(access.role().labels().get(Labels.STATE))) {
+            // All pods of a node that loses the API server count as not ready, also a primary that works and stays one.
+            spec.setPublishNotReadyAddresses(true);
+        }
         spec.setSelector(new LinkedHashMap<>(plan.labels().selector(access.role())));
         List<ServicePort> ports = new ArrayList<>();
         for (Port port : access.ports()) {

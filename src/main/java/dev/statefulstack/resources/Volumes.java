@@ -28,7 +28,9 @@ final class Volumes {
     static List<Volume> of(Storage storage) {
         List<Volume> volumes = new ArrayList<>();
         for (Storage.Scratch scratch : storage.scratch()) {
-            volumes.add(empty(scratch.name(), scratch.sizeLimit()));
+            Volume volume = empty(scratch.name(), scratch.sizeLimit());
+            volume.getEmptyDir().setMedium(scratch.inMemory() ? "Memory" : null);
+            volumes.add(volume);
         }
         for (Storage.Copy copy : storage.copies()) {
             volumes.add(empty(copy.name(), copy.sizeLimit()));
@@ -68,8 +70,10 @@ final class Volumes {
         for (Storage.Files files : storage.files()) {
             VolumeMount mount = mount(files.name(), files.mountPath());
             mount.setReadOnly(true);
-            mount.setSubPath(
-                    files.source() == Source.PRIVATE_SECRET ? Storage.Files.flat(files.mountPath()) : files.key());
+            if (files.source() != Source.WATCHED_SECRET) {
+                mount.setSubPath(
+                        files.source() == Source.PRIVATE_SECRET ? Storage.Files.flat(files.mountPath()) : files.key());
+            }
             mounts.add(mount);
         }
         return mounts;
@@ -129,7 +133,7 @@ final class Volumes {
             return memory;
         }
         Volume volume = named(files.name());
-        if (files.source() == Source.SECRET) {
+        if (files.source() == Source.SECRET || files.source() == Source.WATCHED_SECRET) {
             SecretVolumeSource secret = new SecretVolumeSource();
             secret.setSecretName(files.object());
             if (files.key() != null) {

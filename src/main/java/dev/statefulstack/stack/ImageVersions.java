@@ -46,7 +46,7 @@ public record ImageVersions(String system, Rules rules, Releases known) {
                     setting,
                     system + " " + version + " is older than " + first,
                     "use " + known.defaultImage()));
-        } else if (version.isBeyond(known.newest())) {
+        } else if (version.isBeyond(known.newest()) && known.of(version) == null) {
             report.add(settings.finding(
                     rules.untested(),
                     setting,

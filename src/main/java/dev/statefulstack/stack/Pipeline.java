@@ -53,7 +53,7 @@ record Pipeline(
             return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of());
         }
         Plan plan = ExtraEnv.addTo(stack.plan(settings), settings, report);
-        ReleaseChecks.check(settings, plan, report);
+        ReleaseChecks.check(stack, settings, plan, report);
         IssuerChecks.check(settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);
         Edits edits = new Edits(settings, report);

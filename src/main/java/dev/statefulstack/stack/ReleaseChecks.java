@@ -4,10 +4,10 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.rules.NameRules;
+import java.util.List;
 
 /** Looks for what does not fit the release that a stack takes over. */
 public final class ReleaseChecks extends ChecksBase {
@@ -65,16 +65,20 @@ public final class ReleaseChecks extends ChecksBase {
     }
 
     /** Looks at the names that follow from the options. */
-    static void check(Settings settings, Plan plan, Report report) {
+    static void check(StackBase<?> stack, Settings settings, Plan plan, Report report) {
         Setting<BitnamiRelease> setting = settings.options().setting(Common.RELEASE);
         if (setting != null) {
-            new ReleaseChecks(settings, report).run(setting, plan);
+            new ReleaseChecks(settings, report)
+                    .run(
+                            setting,
+                            plan,
+                            stack.namesOf(setting.get(), plan.labels().system()));
         }
     }
 
-    private void run(Setting<BitnamiRelease> setting, Plan plan) {
-        String name = setting.get().fullName(plan.labels().system());
-        if (!name.equals(settings.name())) {
+    private void run(Setting<BitnamiRelease> setting, Plan plan, List<String> names) {
+        String name = names.get(0);
+        if (!names.contains(settings.name())) {
             add(
                     NAME,
                     setting,
@@ -86,7 +90,7 @@ public final class ReleaseChecks extends ChecksBase {
         for (Setting<KeyValue> label : settings.options().given(Common.LABEL)) {
             for (Group group : plan.groups()) {
                 if (group.identity().role().labels().containsKey(label.get().key())) {
-                    add(LABEL, label, Labels.PART_OF + " is computed for this release", "use another key");
+                    add(LABEL, label, label.get().key() + " is computed for this release", "use another key");
                     break;
                 }
             }

@@ -17,6 +17,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Registries;
 import dev.statefulstack.plan.Resources;
+import dev.statefulstack.plan.Rights;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
@@ -163,7 +164,8 @@ public final class Settings {
                 options.get(Common.ZONES),
                 options.find(Common.SERVICE_ACCOUNT),
                 options.values(Common.PULL_SECRET),
-                options.find(Common.PRIORITY_CLASS));
+                options.find(Common.PRIORITY_CLASS),
+                Rights.NONE);
         Plan.Protection protection = new Plan.Protection(
                 options.get(Common.BUDGET), options.get(Common.NETWORK_POLICY), options.values(Common.CLIENTS));
         return new Plan(site(), labels, placement, protection, parts);

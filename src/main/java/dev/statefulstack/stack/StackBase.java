@@ -267,7 +267,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     // ---- where members run
 
-    /** Sets the service account of the pods; its token is not mounted. */
+    /** Sets the service account of the pods; its token is not mounted, except for PostgreSQL. */
     public S serviceAccount(String name) {
         return set(Common.SERVICE_ACCOUNT, name);
     }
@@ -481,9 +481,19 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return set(Common.RELEASE, release);
     }
 
+    /** What the system's charts call the objects of a release; the usual name comes first. */
+    protected List<String> namesOf(BitnamiRelease release, String system) {
+        return List.of(release.fullName(system));
+    }
+
     /** Whether the options are those of a cluster that a release made. */
     protected static boolean isTakenOver(Options options) {
         return options.find(Common.RELEASE) != null;
+    }
+
+    /** The release that made the cluster; null where none did. */
+    protected static @Nullable BitnamiRelease releaseOf(Options options) {
+        return options.find(Common.RELEASE);
     }
 
     // ---- for systems with TLS

@@ -62,7 +62,9 @@ public final class NewImages implements SystemRules {
             both.retainAll(come);
             gone.removeAll(both);
             come.removeAll(both);
-            if (!gone.isEmpty() && !come.isEmpty()) {
+            if (!gone.isEmpty()
+                    && !come.isEmpty()
+                    && !gone.get(0).name().equals(come.get(0).name())) {
                 other(set, gone.get(0), come.get(0), verdicts);
             }
             for (SystemSpec system : both) {

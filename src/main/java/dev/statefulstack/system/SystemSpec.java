@@ -21,8 +21,10 @@ import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -132,6 +134,8 @@ public final class SystemSpec implements ServerFacts {
     private List<String> identities = List.of();
     private Beginning beginning = new Beginning(List.of(), List.of());
     private List<SystemRule> rules = List.of();
+    private List<Rule> changeRules = CHANGE_RULES;
+    private BiConsumer<Versions, Verdicts> comparison = (versions, verdicts) -> {};
     private @Nullable Check ownCheck;
     private @Nullable SystemRules ownChanges;
 
@@ -170,6 +174,8 @@ public final class SystemSpec implements ServerFacts {
         copy.identities = identities;
         copy.beginning = beginning;
         copy.rules = rules;
+        copy.changeRules = changeRules;
+        copy.comparison = comparison;
         copy.ownCheck = ownCheck;
         copy.ownChanges = ownChanges;
         change.accept(copy);
@@ -316,6 +322,16 @@ public final class SystemSpec implements ServerFacts {
         return with(copy -> copy.ownChanges = own);
     }
 
+    /** Verdicts besides those that the words above give, and the rules that they name. */
+    public SystemSpec comparing(BiConsumer<Versions, Verdicts> more, List<Rule> named) {
+        List<Rule> all = new ArrayList<>(CHANGE_RULES);
+        all.addAll(named);
+        return with(copy -> {
+            copy.comparison = more;
+            copy.changeRules = List.copyOf(all);
+        });
+    }
+
     // ---- answers
 
     public String name() {
@@ -443,7 +459,7 @@ public final class SystemSpec implements ServerFacts {
                 : new SystemRules() {
                     @Override
                     public List<Rule> rules() {
-                        return CHANGE_RULES;
+                        return changeRules;
                     }
 
                     @Override
@@ -497,6 +513,7 @@ public final class SystemSpec implements ServerFacts {
 
                     @Override
                     public void check(Versions versions, Verdicts verdicts) {
+                        comparison.accept(versions, verdicts);
                         for (StatefulSetPair set : versions.sets()) {
                             together(set, verdicts);
                             Version was = version(set.before());
@@ -566,7 +583,7 @@ public final class SystemSpec implements ServerFacts {
             ImageReference image = runs(container) ? Workload.image(container) : null;
             if (image != null && image.tag() != null) {
                 Version version = image.version();
-                return version == null ? ofMajor(image.tag().split("-", 2)[0]) : version;
+                return version == null ? ofMajor(image.bareTag().split("-", 2)[0]) : version;
             }
         }
         return null;

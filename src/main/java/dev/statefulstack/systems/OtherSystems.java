@@ -6,7 +6,6 @@ import java.util.List;
 /** Systems that have no package of their own. */
 final class OtherSystems {
     static final List<SystemSpec> ALL = List.of(
-            PostgreSql.SPEC,
             MySql.MYSQL,
             MySql.MARIADB,
             MongoDb.SPEC,

@@ -21,6 +21,10 @@ import dev.statefulstack.lint.Lint;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Releases;
+import dev.statefulstack.postgresql.Patroni;
+import dev.statefulstack.postgresql.PostgreSql;
+import dev.statefulstack.postgresql.PostgreSqlImport;
+import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.rabbitmq.RabbitMq;
 import dev.statefulstack.rabbitmq.RabbitMqImport;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
@@ -81,7 +85,8 @@ public final class Systems {
             new Known("etcd", Etcd.SPEC, EtcdStack::named, EtcdImport::new),
             new Known("rabbitmq", RabbitMq.SPEC, RabbitMqStack::named, RabbitMqImport::new),
             new Known("valkey", Valkey.SPEC, ValkeyStack::named, ValkeyImport::new),
-            new Known("redis", Valkey.SPEC, ValkeyStack::redis, ValkeyImport::new));
+            new Known("redis", Valkey.SPEC, ValkeyStack::redis, ValkeyImport::new),
+            new Known("postgresql", Patroni.SPEC, PostgreSqlStack::named, PostgreSqlImport::new));
 
     private Systems() {}
 
@@ -92,6 +97,7 @@ public final class Systems {
             all.add(system.servers());
         }
         all.add(OpenSearch.SPEC);
+        all.add(PostgreSql.SPEC);
         all.addAll(OtherSystems.ALL);
         return all;
     }

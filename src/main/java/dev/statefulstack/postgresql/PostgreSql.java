@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Ending;
 import dev.statefulstack.change.Founding;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** What is true of PostgreSQL's servers, with the official image. */
-final class PostgreSql {
+public final class PostgreSql {
     private static final String PLACE = "PGDATA";
 
     /** Up to version 17; newer ones have a directory for each version beside it. */
@@ -26,14 +26,14 @@ final class PostgreSql {
 
     private static final int MOVED = 18;
 
-    static final SystemSpec SPEC = SystemSpec.of("postgresql", "postgres", "postgresql", "postgis")
+    public static final SystemSpec SPEC = SystemSpec.of("postgresql", "postgres", "postgresql", "postgis")
             // docker-library/postgres 17/bookworm/Dockerfile.
             .data(DATA, PLACE, "data_directory", "-D")
             // bitnami/charts issue 8346. pg_basebackup writes primary_conninfo; the others are tools that call it.
             .alone(
                     "(?i)replic|standby|basebackup|primary_conninfo|patroni|repmgr|autoctl|stolon|pgpool",
-                    "keep one pod: nothing in the manifests makes the others replicas of it. For replicas, run Patroni in the"
-                            + " pods, or an operator such as CloudNativePG, and load a dump into the new cluster")
+                    "keep one pod: nothing in the manifests makes the others replicas of it. For replicas, use"
+                            + " StatefulStack.postgresql(name), or an operator such as CloudNativePG, and load a dump into the new cluster")
             .growing(set -> null)
             .shrinking(set -> null)
             // PostgreSQL documentation: upgrading a PostgreSQL cluster.
@@ -46,12 +46,7 @@ final class PostgreSql {
                     "sh",
                     "-c",
                     "psql -U \"${POSTGRES_USER:-postgres}\" -d postgres -c \"\\\\password\""))
-            // PostgreSQL documentation: pg_isready.
-            .health(server -> new Health(
-                    server.text("name"),
-                    List.of("pg_isready"),
-                    "accepting connections|rejecting connections|no response",
-                    answer -> answer.contains("accepting connections") ? "" : answer.strip()))
+            .health(PostgreSql::health)
             .endings(
                     // postgres/postgres miscinit.c ValidatePgVersion.
                     new Ending(
@@ -119,6 +114,10 @@ final class PostgreSql {
     private static Remedy dump(StatefulSetPair set) {
         Version was = Objects.requireNonNull(SPEC.version(set.before()));
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
+        return dump(was, is);
+    }
+
+    static Remedy dump(Version was, Version is) {
         return was.major() == is.major() && was.major() >= 10
                 ? Remedy.steps()
                 : Remedy.fix("keep the version: PostgreSQL " + is + " does not start on the files of " + was
@@ -169,5 +168,14 @@ final class PostgreSql {
         return server.set().claimTemplates().stream()
                 .map(claim -> claim.get("metadata") instanceof MapNode metadata ? metadata : claim)
                 .toList();
+    }
+
+    /** Source: PostgreSQL documentation: pg_isready. */
+    static Health health(Server server) {
+        return new Health(
+                server.text("name"),
+                List.of("pg_isready"),
+                "accepting connections|rejecting connections|no response",
+                answer -> answer.contains("accepting connections") ? "" : answer.strip());
     }
 }

@@ -1,0 +1,46 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.plan.Role;
+import java.util.List;
+
+/** The ways in which Bitnami's charts run PostgreSQL. Source: bitnami/charts, postgresql 17.1 and postgresql-ha 16.3. */
+enum BitnamiChart {
+    /** It has no password for replication. */
+    STANDALONE("postgres-password", "postgres-password"),
+    REPLICATION("postgres-password", "replication-password"),
+    HA("password", "repmgr-password");
+
+    private static final String PRIMARY = "-primary";
+    private static final String SERVERS = "-postgresql";
+
+    final String superuserKey;
+    final String replicationKey;
+
+    BitnamiChart(String superuserKey, String replicationKey) {
+        this.superuserKey = superuserKey;
+        this.replicationKey = replicationKey;
+    }
+
+    /** What each calls the StatefulSet with the primary. */
+    static List<String> names(BitnamiRelease release) {
+        String name = release.fullName("postgresql");
+        return List.of(name, name + PRIMARY, release.fullName("postgresql-ha") + SERVERS);
+    }
+
+    static BitnamiChart of(BitnamiRelease release, String set) {
+        if (set.equals(names(release).get(0))) {
+            return STANDALONE;
+        }
+        return set.endsWith(PRIMARY) ? REPLICATION : set.endsWith(SERVERS) ? HA : STANDALONE;
+    }
+
+    String secret(String set) {
+        return this == REPLICATION ? set.substring(0, set.length() - PRIMARY.length()) : set;
+    }
+
+    /** An apply adds to the selectors of the chart's Services and takes nothing away, so all pods need these labels. */
+    Role role() {
+        return this == HA ? Role.component("postgresql").with("role", "data") : Role.component("primary");
+    }
+}

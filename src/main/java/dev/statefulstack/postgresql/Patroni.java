@@ -1,0 +1,124 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.change.Ending;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.Server;
+import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Releases;
+import dev.statefulstack.system.SystemSpec;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import dev.statefulstack.yaml.YamlDocument;
+import dev.statefulstack.yaml.YamlReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What is true of PostgreSQL's servers in images that have Patroni too. */
+public final class Patroni {
+    static final int SQL_PORT = 5432;
+    static final int API_PORT = 8008;
+    static final String VOLUME = "/home/postgres/pgdata";
+    static final String FOLDER = "/etc/patroni/";
+    static final String SCRIPT = FOLDER + "member.py";
+    static final String SCOPE = "PATRONI_SCOPE";
+    static final String ETCD = "PATRONI_ETCD3_HOST";
+
+    /** By which Patroni finds its pods and its ConfigMaps. */
+    static final String SCOPE_LABEL = Labels.OWN + "patroni";
+
+    /** Source: timescale/timescaledb-docker-ha build_scripts/versions.yaml; its Makefile makes the tags of them. */
+    static final Releases RELEASES = Releases.of("timescale/timescaledb-ha:pg%s-ts2.28.2-oss", "postgresql", "15.0")
+            .series("15.18", "2027-11-11")
+            .series("16.14", "2028-11-09")
+            .series("17.10", "2029-11-08")
+            .series("18.4", "2030-11-14");
+
+    public static final SystemSpec SPEC = SystemSpec.of("postgresql", "timescaledb-ha", "patroni")
+            .releases(RELEASES)
+            .ports(API_PORT)
+            .identities("PATRONI_NAME")
+            .alone(
+                    "(?i)patroni|replic|standby|basebackup",
+                    "keep one pod: the image starts Patroni only where it is told to. StatefulStack.postgresql(name) does that")
+            .shrinking(PatroniChange::shrink)
+            .alike(PatroniChange::replicationPassword)
+            .comparing(PatroniChange::check, Rule.in(PatroniChange.class))
+            .health(server -> runsIn(server.container()) ? PatroniHealth.of(server) : PostgreSql.health(server))
+            // patroni/patroni patroni/ha.py _run_cycle.
+            .endings(new Ending(
+                    "system ID mismatch, node .* belongs to a different cluster",
+                    "the volume holds another database than the one that Patroni's store knows. If the other members have the right"
+                            + " data, delete this pod and its claim. If this one has it, stop all pods, delete the others' claims"
+                            + " and the cluster's state in the store, and start again"))
+            .check(new PatroniCheck());
+
+    private Patroni() {}
+
+    /** Not the stack's name: Patroni keeps its state in the ConfigMap {@code <scope>-config}, and the stack has its files in one. */
+    static String scope(String stack) {
+        return stack + "-patroni";
+    }
+
+    /** Where the clusters of a namespace have their keys in an etcd. */
+    static String keys(String namespace) {
+        return "/patroni/" + namespace + "/";
+    }
+
+    /** Whether the container starts Patroni, in whatever image. Sidecars often have its variables, but no port of its own. */
+    static boolean runsIn(MapNode container) {
+        ImageReference image = Workload.image(container);
+        if (image != null && image.lastSegment().matches("patroni|spilo(-[0-9]+)?")) {
+            return true;
+        }
+        for (String field : List.of("command", "args")) {
+            for (Node word : Nodes.items(container, field)) {
+                String text = Nodes.text(word);
+                if (text.equals(SCRIPT)
+                        || (text.contains("patroni") && text.matches("(?s)(.*exec )?(\\S*bin/)?patroni(\\s.*)?"))) {
+                    return true;
+                }
+            }
+        }
+        return Nodes.named(Nodes.maps(container, "env"), "PATRONI_NAME") != null
+                && Nodes.maps(container, "ports").stream()
+                        .anyMatch(port -> Nodes.integer(port, 0, "containerPort") == API_PORT);
+    }
+
+    /** The set's server where a stack made it, so that its files and variables are known; otherwise null. */
+    static @Nullable Server ofStack(Workload set) {
+        for (Server server : SPEC.servers(set)) {
+            if (server.command("command").endsWith(SCRIPT)) {
+                return server;
+            }
+        }
+        return null;
+    }
+
+    /** What {@link PostgreSqlConfig} wrote for the set; null where it is not among the manifests. */
+    static @Nullable MapNode file(Workload set, List<Document> manifests) {
+        for (Document document : manifests) {
+            if (document.kind().equals("ConfigMap") && document.name().equals(set.name() + "-config")) {
+                return json(Nodes.text(document.root(), "data", PostgreSqlConfig.FILE));
+            }
+        }
+        return null;
+    }
+
+    static @Nullable MapNode json(String text) {
+        List<YamlDocument> read = YamlReader.read(PostgreSqlConfig.FILE, text).documents();
+        return read.isEmpty() ? null : read.get(0).root();
+    }
+
+    /** The key of a Secret in the volume with this number; empty texts where there is none. */
+    static Env.SecretKey password(Workload set, int number) {
+        Node secret = Nodes.find(Nodes.named(set.volumes(), PostgreSqlConfig.PASSWORD + number), "secret");
+        List<MapNode> items = Nodes.maps(secret, "items");
+        return new Env.SecretKey(
+                Nodes.text(secret, "secretName"), items.isEmpty() ? "" : Nodes.text(items.get(0), "key"));
+    }
+}

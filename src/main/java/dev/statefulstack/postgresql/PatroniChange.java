@@ -1,0 +1,360 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Kubectl;
+import dev.statefulstack.change.Pair;
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.StatefulSetPair;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.Server;
+import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.system.SystemSpec;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.yaml.YamlWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What another version of the manifests means for servers under Patroni. */
+final class PatroniChange {
+    private static final Rule STORE = Rule.error(
+            "patroni-store-changed",
+            "old and new pods do not share a leader lock, so a rolling restart can give two primaries",
+            "patroni/patroni patroni/ha.py");
+
+    private static final Rule ETCD = Rule.error(
+            "patroni-etcd-replaced",
+            "running members refuse an etcd that has lost its data, and nothing fails over without it",
+            "tried with Patroni 4.1.5");
+
+    private static final Rule LEFT = Rule.info(
+            "patroni-state-left",
+            "Patroni's store remembers the cluster, so members with empty volumes wait for a leader for ever",
+            "patroni/patroni patroni/ha.py bootstrap");
+
+    private static final Rule FOUNDED = Rule.warning(
+            "patroni-only-at-founding",
+            "this counts only when the cluster or the database is created",
+            "patroni/patroni patroni/__main__.py apply_dynamic_configuration");
+
+    private static final Rule LOWERED = Rule.info(
+            "patroni-limit-lowered",
+            "a replica starts with the primary's limit where that is higher, so the rollout alone does not lower it",
+            "patroni/patroni patroni/postgresql/config.py effective_configuration");
+
+    private final StatefulSetPair set;
+    private final Versions versions;
+    private final Verdicts verdicts;
+
+    private PatroniChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
+        this.set = set;
+        this.versions = versions;
+        this.verdicts = verdicts;
+    }
+
+    static void check(Versions versions, Verdicts verdicts) {
+        for (StatefulSetPair set : versions.sets()) {
+            new PatroniChange(set, versions, verdicts).compare();
+        }
+        for (Pair pair : versions.pairs()) {
+            if (pair.before() == null) {
+                continue;
+            }
+            if (pair.after() == null && pair.before().kind().equals("StatefulSet")) {
+                removed(pair, new Workload(pair.before()), verdicts);
+            } else if (pair.after() != null && pair.before().kind().equals("ConfigMap")) {
+                bootstrap(pair, pair.before(), pair.after(), verdicts);
+            }
+        }
+    }
+
+    private void compare() {
+        boolean isSameMajor = sameMajor();
+        Server now = Patroni.ofStack(set.after());
+        Server old = Patroni.ofStack(set.before());
+        if (now == null) {
+            return;
+        }
+        if (old == null) {
+            if (isSameMajor) {
+                takeOver(now);
+            }
+            return;
+        }
+        if (!store(old).equals(store(now))) {
+            add(
+                    Effect.AT_RISK,
+                    STORE,
+                    "the lock moves from " + store(old) + " to " + store(now),
+                    Remedy.steps().stopFirst(set));
+        } else {
+            etcd(now);
+        }
+        MapNode was =
+                Patroni.file(set.before(), versions.before().in(set.before().namespace()));
+        MapNode is = Patroni.file(set.after(), versions.after().in(set.after().namespace()));
+        if (was != null && is != null) {
+            databases(Nodes.strings(was, "databases"), Nodes.strings(is, "databases"), now);
+            limits(was, is, now);
+        }
+    }
+
+    private void add(Effect effect, Rule rule, String what, Remedy remedy) {
+        verdicts.add(effect, rule, set.pair().spot("spec", "template"), what, remedy);
+    }
+
+    /** Also where the old image had no Patroni. The tags of other people's images may be versions of Patroni, which are below 10. */
+    private boolean sameMajor() {
+        Version is = Patroni.SPEC.version(set.after());
+        if (is == null || is.major() < 10) {
+            return true;
+        }
+        Version was = SystemSpec.of(
+                        "postgresql", "timescaledb-ha", "patroni", "postgres", "postgresql", "postgresql-repmgr")
+                .version(set.before());
+        if (was == null || was.major() < 9 || was.major() == is.major()) {
+            return true;
+        }
+        add(Effect.AT_RISK, SystemSpec.VERSION_REFUSED, "postgresql " + was + " -> " + is, PostgreSql.dump(was, is));
+        return false;
+    }
+
+    private void takeOver(Server now) {
+        Remedy steps = Remedy.steps()
+                .before("Stop the applications that write.", List.of())
+                .stopFirst(set);
+        add(
+                Effect.AT_RISK,
+                STORE,
+                "the stack's Patroni takes the servers over",
+                steps.after(
+                        "Rebuild the indexes of databases whose collations have another version in the new image. Then start the applications.",
+                        List.of(Kubectl.exec(
+                                set.after(),
+                                set.after().firstPod(),
+                                now.text("name"),
+                                "bash",
+                                Patroni.FOLDER + "collations.sh"))));
+    }
+
+    private static String store(Server server) {
+        return server.env(Patroni.ETCD).isEmpty() ? "ConfigMaps" : "the etcd " + server.env(Patroni.ETCD);
+    }
+
+    /** The address stays, and the members behind it go or get other volumes. */
+    private void etcd(Server server) {
+        String[] address = server.env(Patroni.ETCD).split("\\.", -1);
+        if (address.length < 2) {
+            return;
+        }
+        for (Workload old : Workload.statefulSetsIn(versions.before().in(address[1]))) {
+            if (!old.name().equals(address[0])) {
+                continue;
+            }
+            List<Workload> now = Workload.in(versions.after().same(old.document()));
+            if (now.isEmpty()) {
+                add(
+                        Effect.AT_RISK,
+                        ETCD,
+                        old.document() + " has the leader lock, and is removed",
+                        Remedy.fix("keep it, or name another etcd in .leaderIn(...)"));
+            } else if (Collections.disjoint(claims(old), claims(now.get(0)))
+                    && !claims(old).isEmpty()) {
+                add(
+                        Effect.AT_RISK,
+                        ETCD,
+                        old.document() + " has the leader lock, and gets other volumes",
+                        Remedy.steps()
+                                .after(
+                                        "Restart all members when the new etcd is ready.",
+                                        List.of(Kubectl.call(
+                                                set.after().document(), "delete", "pod", "-l", selector(server)))));
+            }
+        }
+    }
+
+    private static List<String> claims(Workload set) {
+        List<String> claims = new ArrayList<>();
+        for (MapNode claim : set.claimTemplates()) {
+            Kubectl.pods(set).forEach(pod -> claims.add(Nodes.text(claim, "metadata", "name") + "-" + pod));
+        }
+        return claims;
+    }
+
+    private static String selector(Server server) {
+        return Patroni.SCOPE_LABEL + "=" + server.env(Patroni.SCOPE);
+    }
+
+    private void databases(Map<String, String> was, Map<String, String> is, Server server) {
+        was.forEach((name, owner) -> {
+            String next = is.get(name);
+            if (next == null) {
+                add(
+                        Effect.IGNORED,
+                        FOUNDED,
+                        "the database " + name + " stays, and " + owner + " can still log in",
+                        Remedy.steps()
+                                .after(
+                                        "Drop the database " + name
+                                                + " and its owner with psql, when nobody needs the data.",
+                                        List.of()));
+            } else if (!next.equals(owner)) {
+                add(
+                        Effect.IGNORED,
+                        FOUNDED,
+                        "the database " + name + " still belongs to " + owner,
+                        Remedy.steps()
+                                .after(
+                                        "Give the database to " + next + ". Its tables keep their owners.",
+                                        List.of(Kubectl.exec(
+                                                set.after(),
+                                                set.after().firstPod(),
+                                                server.text("name"),
+                                                "sh",
+                                                Patroni.FOLDER + "primary.sh",
+                                                "psql",
+                                                "-c",
+                                                "ALTER DATABASE " + quoted(name) + " OWNER TO " + quoted(next)))));
+            }
+        });
+    }
+
+    private static String quoted(String name) {
+        return "\"" + name.replace("\"", "\"\"") + "\"";
+    }
+
+    private void limits(MapNode was, MapNode is, Server server) {
+        List<String> lowered = PostgreSqlConfig.SHARED.stream()
+                .filter(name -> limit(is, name) < limit(was, name))
+                .toList();
+        if (lowered.isEmpty()) {
+            return;
+        }
+        List<String> commands = new ArrayList<>();
+        for (String role : List.of("primary", "replica")) {
+            commands.add(Kubectl.exec(
+                    set.after(),
+                    set.after().firstPod(),
+                    server.text("name"),
+                    "patronictl",
+                    "restart",
+                    server.env(Patroni.SCOPE),
+                    "--force",
+                    "--role",
+                    role));
+            if (set.after().replicas() == 1) {
+                break;
+            }
+            if (role.equals("primary")) {
+                commands.add("sleep 15");
+            }
+        }
+        add(
+                Effect.IN_PLACE,
+                LOWERED,
+                String.join(" and ", lowered) + " is lowered",
+                Remedy.steps()
+                        .after("Restart the primary's server, and the replicas when they have heard of it.", commands));
+    }
+
+    /** With Patroni's defaults; 0 for parameters of which a replica may have less than the primary. */
+    private static int limit(MapNode file, String name) {
+        int usual = switch (name) {
+            case "max_connections" -> 100;
+            case "max_locks_per_transaction" -> 64;
+            case "max_wal_senders" -> 10;
+            case "max_worker_processes" -> 8;
+            case "max_prepared_transactions" -> 0;
+            default -> -1;
+        };
+        String said = Nodes.text(file, "shared", "postgresql", "parameters", name);
+        return usual < 0 ? 0 : Names.isDecimal(said, 9) ? Integer.parseInt(said) : usual;
+    }
+
+    private static void removed(Pair pair, Workload set, Verdicts verdicts) {
+        Server server = Patroni.ofStack(set);
+        if (server == null) {
+            return;
+        }
+        String command = server.env(Patroni.ETCD).isEmpty()
+                ? Kubectl.call(set.document(), "delete", "configmap", "-l", selector(server))
+                : "etcdctl del --prefix "
+                        + Kubectl.word(Patroni.keys(set.namespace()) + server.env(Patroni.SCOPE) + "/");
+        verdicts.add(
+                Effect.IN_PLACE,
+                LEFT,
+                pair.spot("metadata", "name"),
+                "Patroni's state stays in " + store(server) + ". If you delete the volumes, delete it too: " + command);
+    }
+
+    /** Other people's manifests have Patroni's own file. */
+    private static void bootstrap(Pair pair, Document before, Document after, Verdicts verdicts) {
+        Nodes.strings(before.root(), "data").forEach((key, was) -> {
+            String is = Nodes.text(after.root(), "data", key);
+            if (!was.equals(is)
+                    && was.contains("dcs:")
+                    && is.contains("dcs:")
+                    && !bootstrap(was).equals(bootstrap(is))) {
+                verdicts.add(
+                        Effect.IGNORED,
+                        FOUNDED,
+                        pair.spot("data", key),
+                        "Patroni does not read the section bootstrap again",
+                        Remedy.steps()
+                                .after(
+                                        "Make the changes of bootstrap.dcs with patronictl edit-config in one of the pods, unless a Job does that.",
+                                        List.of()));
+            }
+        });
+    }
+
+    private static String bootstrap(String file) {
+        return Nodes.find(Patroni.json(file), "bootstrap") instanceof MapNode section
+                ? YamlWriter.write(List.of(section))
+                : "";
+    }
+
+    /** Pods that go stop together, so a primary among them may hand over to another one that goes. */
+    static @Nullable Remedy shrink(StatefulSetPair set) {
+        if (set.keptPods() == 0 || set.before().containers().stream().noneMatch(Patroni::runsIn)) {
+            return null;
+        }
+        Server server = Patroni.ofStack(set.before());
+        List<String> kept = Kubectl.pods(set.before());
+        kept.removeAll(set.removedPods());
+        String pod = kept.get(kept.size() - 1);
+        String stays = "patronictl list -f tsv | grep -w Leader | cut -f 2 | grep -x -e "
+                + String.join(" -e ", kept.stream().map(Kubectl::word).toList());
+        // patronictl ends with 0 after a switchover that failed.
+        return Remedy.steps()
+                .before(
+                        "If the primary is among the members that go, hand over to " + pod
+                                + " with patronictl switchover.",
+                        server == null
+                                ? List.of()
+                                : List.of(
+                                        Kubectl.exec(
+                                                set.before(),
+                                                pod,
+                                                server.text("name"),
+                                                "sh",
+                                                "-c",
+                                                "stays() { " + stays
+                                                        + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }")))
+                .withoutVolumes(set);
+    }
+
+    static String replicationPassword(Server server) {
+        Env.SecretKey key = Patroni.password(server.set(), 1);
+        return key.key().isEmpty() ? "" : "password of replication in " + key;
+    }
+}

@@ -1,0 +1,204 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Looks for mistakes in the options of PostgreSQL. */
+final class PostgreSqlChecks extends ChecksBase {
+    static final Rule ILLEGAL = Rule.fatal(
+            "postgres-option-illegal",
+            "the server would not start, or would ignore it",
+            "patroni/patroni patroni/postgresql/config.py");
+
+    static final Rule TOO_FEW = Rule.error(
+            "postgres-writes-wait",
+            "a commit waits until a replica has it",
+            "patroni/patroni patroni/ha.py, synchronous_mode_strict");
+
+    static final Rule UNSAFE = Rule.error(
+            "postgres-writes-unsafe",
+            "a commit is acknowledged before it is on two disks",
+            "PostgreSQL: synchronous_commit, fsync");
+
+    static final Rule MEMORY = Rule.warning(
+            "postgres-memory-short", "the kernel kills a container that needs more than its limit", "statefulstack");
+
+    private static final String COMPUTED =
+            "listen_addresses|port|cluster_name|hot_standby|data_directory|(config|hba)_file|unix_socket_directories"
+                    + "|primary_(conninfo|slot_name)|synchronous_standby_names|ssl|ssl_(cert|key)_file";
+
+    private static final String METHODS =
+            "trust|reject|scram-sha-256|md5|password|gss|ident|ldap|radius|cert|pam|oauth";
+
+    private final Options options;
+
+    PostgreSqlChecks(Settings settings, Report report) {
+        super(settings, report);
+        options = settings.options();
+    }
+
+    void run() {
+        options.given(PostgreSqlStack.CONFIG).forEach(this::parameter);
+        options.given(PostgreSqlStack.HBA).forEach(this::hba);
+        databases();
+        if (options.find(PostgreSqlStack.NO_LOST_WRITES) != null && settings.replicas() < 3) {
+            add(
+                    TOO_FEW,
+                    options.setting(PostgreSqlStack.NO_LOST_WRITES),
+                    settings.replicas() == 2
+                            ? "with two members, writes stop whenever one of them restarts"
+                            : "there is no replica",
+                    "call .replicas(3)");
+        }
+        for (Setting<ClientView> etcd : options.given(PostgreSqlStack.ETCD)) {
+            if (!etcd.get().address().endsWith(":2379")) {
+                add(
+                        ILLEGAL,
+                        etcd,
+                        etcd.get() + " is not the port 2379 of an etcd",
+                        "pass StatefulStack.etcd(name).namespace(...).clientView()");
+            }
+        }
+        if (memory() < 256L << 20) {
+            add(
+                    MEMORY,
+                    settings.memorySetting(),
+                    "Patroni runs in the same container as the server",
+                    "call .memory(\"512Mi\") or more");
+        }
+    }
+
+    /** As much as can be, where the option has a finding of its own. */
+    private long memory() {
+        Setting<String> said = settings.memorySetting();
+        Long bytes = said == null || said.value() == null ? null : Quantities.parseBytes(said.get());
+        return bytes == null ? Long.MAX_VALUE : bytes;
+    }
+
+    private void parameter(Setting<KeyValue> line) {
+        String key = line.get().key();
+        String value = line.get().value();
+        int least = least(key);
+        if (!key.matches("[a-z_][a-z0-9_.]*") || !value.matches("[^\\p{Cc}\\p{Zl}\\p{Zp}]*")) {
+            add(
+                    ILLEGAL,
+                    line,
+                    "it is not a name in lower case with a value on one line",
+                    "write one such as \"work_mem\", \"16MB\"");
+        } else if (key.matches(COMPUTED)) {
+            add(
+                    ILLEGAL,
+                    line,
+                    key + " is set by the stack or by Patroni",
+                    key.startsWith("ssl")
+                            ? "call .tls(secret)"
+                            : key.startsWith("sync") ? "call .noLostWrites()" : "leave it out");
+        } else if (value.matches("'[^']*'")) {
+            add(ILLEGAL, line, "the quotes would be part of the value", "leave them out");
+        } else if (value.matches("[0-9]+[KMGT]i")) {
+            add(
+                    ILLEGAL,
+                    line,
+                    "PostgreSQL has other units than Kubernetes",
+                    "write " + value.replace('i', 'B').replace('K', 'k'));
+        } else if (least >= 0 && (!Names.isDecimal(value, 6) || Integer.parseInt(value) < least)) {
+            add(
+                    ILLEGAL,
+                    line,
+                    "Patroni does not take '" + value + "' for " + key,
+                    "write a number from " + least + " on");
+        } else if (key.equals("wal_level") && !value.matches("replica|logical")) {
+            add(ILLEGAL, line, "replicas cannot follow with '" + value + "'", "write replica or logical");
+        } else if (key.matches("synchronous_commit|fsync")
+                && value.matches("(?i)off|false|no|0|local|remote_write")
+                && options.find(PostgreSqlStack.NO_LOST_WRITES) != null) {
+            add(UNSAFE, line, "it undoes .noLostWrites()", "leave one of both out");
+        } else if (key.equals("shared_buffers")
+                && value.matches("[0-9]{1,6}[MG]B")
+                && Long.parseLong(value.replaceAll("\\D", "")) << (value.endsWith("GB") ? 30 : 20) > memory() / 4 * 3) {
+            add(
+                    MEMORY,
+                    line,
+                    "the buffers take more than three quarters of the memory",
+                    "leave it out, or raise .memory(size)");
+        }
+    }
+
+    /** Below it, Patroni goes on with its default. Negative where it has no such limit. */
+    private static int least(String parameter) {
+        return switch (parameter) {
+            case "max_connections" -> 25;
+            case "max_locks_per_transaction" -> 32;
+            case "max_prepared_transactions" -> 0;
+            case "max_replication_slots" -> 4;
+            case "max_wal_senders" -> 3;
+            case "max_worker_processes" -> 2;
+            default -> -1;
+        };
+    }
+
+    private void hba(Setting<String> line) {
+        String fields = line.get()
+                .replace('\t', ' ')
+                .strip()
+                .replaceAll("\"[^\"\\p{Cc}]*\"", "x")
+                .replaceAll(", +", ",");
+        if (!fields.matches("host(ssl|nossl|gssenc|nogssenc)?( +\\S+){3}( +[0-9a-f.:]+)? +(" + METHODS
+                        + ")( +\\w+=\\S+)*( +#.*)?")
+                || fields.endsWith("\\")) {
+            add(
+                    ILLEGAL,
+                    line,
+                    "it is not one line with host, database, user, address and method",
+                    "write one such as \"host shop shop 10.0.0.0/8 scram-sha-256\"");
+        } else if (fields.matches("(\\S+ +){3}([0-9.]+|[0-9a-f]*:[0-9a-f:]*) +(" + METHODS + ").*")) {
+            add(ILLEGAL, line, "the address has no mask", "add /32 for one address of IPv4, /128 for one of IPv6");
+        } else if (fields.startsWith("hostssl") && options.find(PostgreSqlStack.TLS) == null) {
+            unread(line, "no connection has TLS", "call .tls(secret), or write host");
+        }
+    }
+
+    private void databases() {
+        Map<String, Env.SecretKey> passwords = new TreeMap<>();
+        for (Setting<Database> said : options.given(PostgreSqlStack.DATABASE)) {
+            Database database = said.get();
+            Env.SecretKey earlier = passwords.putIfAbsent(database.owner(), database.password());
+            if (!isName(database.name()) || !isName(database.owner())) {
+                add(
+                        ILLEGAL,
+                        said,
+                        "a name is empty, longer than 63 bytes, or has a control character",
+                        "write one such as \"shop\"");
+            } else if (database.name().matches("postgres|template[01]")
+                    || database.owner().matches("postgres|standby|public|none|pg_.*")) {
+                add(
+                        ILLEGAL,
+                        said,
+                        "the server has its own use for this database or role",
+                        "call both like the application");
+            } else if (earlier != null && !earlier.equals(database.password())) {
+                add(
+                        ILLEGAL,
+                        said,
+                        database.owner() + " has its password in the " + earlier + " already",
+                        "name the same key, or another owner");
+            }
+        }
+    }
+
+    private static boolean isName(String name) {
+        return name.matches("\\P{Cc}+") && name.getBytes(StandardCharsets.UTF_8).length <= 63;
+    }
+}

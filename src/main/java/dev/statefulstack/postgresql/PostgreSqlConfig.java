@@ -1,0 +1,189 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.Settings;
+import dev.statefulstack.yaml.Json;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The file from which {@code member.py} configures Patroni. It does not depend on the number of members. */
+final class PostgreSqlConfig {
+    static final String FILE = "stack.json";
+    static final String RUN = "/var/run/postgresql";
+    static final String TLS_FOLDER = Patroni.FOLDER + "tls";
+    static final String SUPERUSER = "postgres";
+    static final String STANDBY = "standby";
+
+    /** Before the number of a role, in the name of the volume with its password. */
+    static final String PASSWORD = "password-";
+
+    /** Patroni takes these only from its store. Source: patroni/patroni patroni/postgresql/config.py CMDLINE_OPTIONS. */
+    static final List<String> SHARED = List.of(
+            "max_connections",
+            "max_locks_per_transaction",
+            "max_prepared_transactions",
+            "max_replication_slots",
+            "max_wal_senders",
+            "max_worker_processes",
+            "track_commit_timestamp",
+            "wal_keep_size",
+            "wal_level",
+            "wal_log_hints");
+
+    private final Settings settings;
+    private final Options options;
+    private final boolean hasTls;
+
+    PostgreSqlConfig(Settings settings) {
+        this.settings = settings;
+        options = settings.options();
+        hasTls = options.find(PostgreSqlStack.TLS) != null;
+    }
+
+    /** By role. */
+    Map<String, Env.SecretKey> passwords() {
+        Map<String, Env.SecretKey> passwords = new LinkedHashMap<>();
+        passwords.put(SUPERUSER, options.get(PostgreSqlStack.SUPERUSER));
+        passwords.put(STANDBY, options.get(PostgreSqlStack.REPLICATION));
+        options.values(PostgreSqlStack.DATABASE)
+                .forEach(database -> passwords.put(database.owner(), database.password()));
+        return passwords;
+    }
+
+    /** By role. Volumes have numbers, since not every name of a role is one of a volume. */
+    Map<String, Storage.Files> passwordFiles() {
+        Map<String, Storage.Files> files = new LinkedHashMap<>();
+        passwords().forEach((role, key) -> {
+            String volume = PASSWORD + files.size();
+            files.put(
+                    role,
+                    new Storage.Files(
+                            volume,
+                            Patroni.FOLDER + volume,
+                            Storage.Files.Source.WATCHED_SECRET,
+                            key.secret(),
+                            key.key()));
+        });
+        return files;
+    }
+
+    String text() {
+        Map<String, String> passwords = new LinkedHashMap<>();
+        passwordFiles().forEach((role, file) -> passwords.put(role, file.mountPath() + "/" + file.key()));
+        Map<String, String> databases = new TreeMap<>();
+        options.values(PostgreSqlStack.DATABASE).forEach(database -> databases.put(database.name(), database.owner()));
+        Map<String, String> own = parameters();
+        // A null takes an earlier value out of the store.
+        Map<String, @Nullable String> shared = new TreeMap<>();
+        SHARED.forEach(name -> shared.put(name, own.remove(name)));
+        return Json.write(Json.object(
+                "founder",
+                settings.release() == null ? settings.name() + "-" + settings.firstOrdinal() : null,
+                "passwords",
+                passwords,
+                "databases",
+                databases,
+                "certificate",
+                hasTls ? List.of(TLS_FOLDER + "/tls.crt", TLS_FOLDER + "/tls.key") : List.of(),
+                "shared",
+                shared(shared),
+                "patroni",
+                patroni(own)));
+    }
+
+    private Map<String, @Nullable Object> shared(Map<String, @Nullable String> parameters) {
+        boolean isSynchronous = options.find(PostgreSqlStack.NO_LOST_WRITES) != null;
+        Map<String, @Nullable Object> shared = Json.object("ttl", 30, "loop_wait", 5, "retry_timeout", 10);
+        // Without it, the primary stops taking writes whenever the store is away.
+        shared.put("failsafe_mode", true);
+        shared.put("synchronous_mode", isSynchronous ? "quorum" : "off");
+        shared.put("synchronous_mode_strict", isSynchronous);
+        // Patroni drops slots that it does not know, such as those of change data capture.
+        shared.put("ignore_slots", List.of(Json.object("type", "logical")));
+        shared.put("postgresql", Json.object("use_pg_rewind", true, "parameters", parameters));
+        return shared;
+    }
+
+    private Map<String, @Nullable Object> patroni(Map<String, String> parameters) {
+        String namespace = settings.site().namespace();
+        // The ConfigMaps get no label by which Argo CD or a prune would take them for the stack's.
+        Map<String, @Nullable Object> patroni = options.find(PostgreSqlStack.ETCD) == null
+                ? Json.object(
+                        "kubernetes",
+                        Json.object(
+                                "namespace",
+                                namespace,
+                                "labels",
+                                Json.object(),
+                                "scope_label",
+                                Patroni.SCOPE_LABEL,
+                                "role_label",
+                                Labels.STATE))
+                : Json.object("namespace", Patroni.keys(namespace));
+        Map<String, @Nullable Object> server =
+                Json.object("listen", "*:" + Patroni.SQL_PORT, "pgpass", RUN + "/pgpass");
+        server.put("use_unix_socket", true);
+        server.put("use_unix_socket_repl", true);
+        // A copy would otherwise wait minutes for a spread checkpoint.
+        server.put("basebackup", Json.object("checkpoint", "fast"));
+        server.put("pg_hba", hba());
+        server.put("parameters", parameters);
+        patroni.put("postgresql", server);
+        return patroni;
+    }
+
+    /** The method md5 takes SCRAM too, and a release may have passwords of both kinds. */
+    private List<String> hba() {
+        String host = hasTls ? "hostssl" : "host";
+        List<String> lines = new ArrayList<>(List.of(
+                "local all,replication all trust", host + " replication,postgres " + STANDBY + " all scram-sha-256"));
+        lines.addAll(options.values(PostgreSqlStack.HBA));
+        lines.add(host + " all all all " + (settings.release() == null ? "scram-sha-256" : "md5"));
+        return lines;
+    }
+
+    private Map<String, String> parameters() {
+        long memory = megabytes(settings.resources().memory());
+        long disk = megabytes(settings.storageSize());
+        Map<String, String> said = new TreeMap<>();
+        options.values(PostgreSqlStack.CONFIG).forEach(line -> said.put(line.key(), line.value()));
+        long connections = Long.parseLong(said.getOrDefault("max_connections", "100"));
+        Map<String, String> all = new TreeMap<>();
+        all.put("shared_buffers", size(memory / 4, 1));
+        all.put("effective_cache_size", size(memory * 3 / 4, 1));
+        all.put("maintenance_work_mem", size(Math.min(memory / 16, 1024), 1));
+        all.put("work_mem", size(Math.min(memory / 4 / connections, 1024), 1));
+        all.put("max_wal_size", size(Math.min(disk / 10, 16_384), 80));
+        // Without a limit, a slot that nobody reads fills the volume.
+        all.put("max_slot_wal_keep_size", size(disk / 4, 80));
+        // A node may have huge pages that the pod must not use.
+        all.put("huge_pages", "off");
+        // The default image would load its makers' extensions, and the data would start in no other image.
+        all.put("shared_preload_libraries", "");
+        all.put("unix_socket_directories", RUN);
+        if (hasTls) {
+            all.put("ssl", "on");
+            all.put("ssl_cert_file", RUN + "/tls.crt");
+            all.put("ssl_key_file", RUN + "/tls.key");
+        }
+        all.putAll(said);
+        return all;
+    }
+
+    private static String size(long megabytes, long least) {
+        return Math.max(least, megabytes) + "MB";
+    }
+
+    private static long megabytes(String quantity) {
+        return Objects.requireNonNull(Quantities.parseBytes(quantity)) >> 20;
+    }
+}

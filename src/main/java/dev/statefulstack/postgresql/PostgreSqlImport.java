@@ -1,0 +1,175 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.adopt.Calls;
+import dev.statefulstack.adopt.ImportBase;
+import dev.statefulstack.adopt.Input;
+import dev.statefulstack.adopt.KnownCluster;
+import dev.statefulstack.adopt.Member;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Releases;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Which options of the stack stand for what a release of Bitnami's charts has, or a stack's own manifests. */
+public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
+    public PostgreSqlImport() {
+        super(
+                Patroni.SPEC,
+                PostgreSqlStack::named,
+                PostgreSqlStack::takesOver,
+                "(POSTGRES|POSTGRESQL|REPMGR)_.*|PGDATA",
+                parameter("MAX_CONNECTIONS"),
+                parameter("WAL_LEVEL"),
+                parameter("STATEMENT_TIMEOUT"),
+                parameter("TIMEZONE"),
+                parameter("LOG_TIMEZONE"),
+                parameter("LOG_LINE_PREFIX"),
+                new Word("POSTGRESQL_SHARED_PRELOAD_LIBRARIES", "", PostgreSqlImport::libraries),
+                Word.plain("POSTGRES_NUM_SYNCHRONOUS_REPLICAS", "noLostWrites").inChart("0"),
+                Word.plain("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "noLostWrites")
+                        .inChart("0"),
+                new Word(
+                        "POSTGRESQL_ENABLE_TLS",
+                        "no",
+                        (member, calls, value) ->
+                                calls.note("TLS: call .tls(secret) with a Secret that has tls.crt and tls.key")),
+                new Word(
+                        "POSTGRESQL_ENABLE_LDAP",
+                        "no",
+                        (member, calls, value) -> calls.note("LDAP: write its line with .hba(line)")),
+                new Word(
+                        "POSTGRESQL_PORT_NUMBER",
+                        "5432",
+                        (member, calls, value) -> calls.note("the port " + value + ": the stack listens on 5432")),
+                new Word(
+                        "PGDATA",
+                        "/bitnami/postgresql/data",
+                        (member, calls, value) -> calls.note("the directory " + value
+                                + ": the stack looks for the folder data at the top of the volume")),
+                new Word(
+                        Patroni.ETCD,
+                        "",
+                        (member, calls, value) ->
+                                calls.note("the etcd " + value + ": call .leaderIn(etcd.clientView())")));
+    }
+
+    private static Word parameter(String name) {
+        return new Word(
+                "POSTGRESQL_" + name,
+                "",
+                (member, calls, value) -> calls.add("config", name.toLowerCase(Locale.ROOT), value));
+    }
+
+    /** The charts load pgaudit whether it logs or not. */
+    private static void libraries(Member member, Calls calls, String value) {
+        String audit = member.env("POSTGRESQL_PGAUDIT_LOG");
+        List<String> libraries = new ArrayList<>(List.of(value.strip().split(" *, *")));
+        libraries.removeIf(name -> name.equals("repmgr") || (name.equals("pgaudit") && audit.isEmpty()));
+        if (!libraries.isEmpty()) {
+            calls.add("config", "shared_preload_libraries", String.join(",", libraries));
+        }
+        if (!audit.isEmpty()) {
+            calls.add("config", "pgaudit.log", audit);
+        }
+    }
+
+    @Override
+    protected List<String> labels() {
+        return List.of("postgresql", "postgresql-ha");
+    }
+
+    @Override
+    protected boolean fits(Member member) {
+        return member.isBitnami() ? series(member) != null : Patroni.ofStack(member.set()) != null;
+    }
+
+    @Override
+    protected boolean isFirst(Member member) {
+        return !member.set().name().matches(".*-(read|witness)");
+    }
+
+    /** All versions of a series read the same files, and the image has no tag for most of them. */
+    @Override
+    protected String version(Member release) {
+        Releases.Series series = series(release);
+        return series == null ? release.version() : series.newest().toString();
+    }
+
+    private static Releases.@Nullable Series series(Member member) {
+        Version version = Version.parse(member.version());
+        return version == null ? null : Patroni.RELEASES.of(version);
+    }
+
+    @Override
+    protected void part(KnownCluster<PostgreSqlStack> cluster, Member part, Calls calls) {
+        calls.note(
+                "the set " + part.set().name() + ": delete it, and raise .replicas(n). New members copy the primary");
+    }
+
+    @Override
+    protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {
+        if (member.isBitnami()) {
+            passwords(member, calls);
+        } else {
+            ofStack(member, Patroni.file(member.set(), input.beside(member.set(), "ConfigMap")), calls);
+        }
+    }
+
+    /** With a user of the application, POSTGRES_PASSWORD is that user's. */
+    private static void passwords(Member member, Calls calls) {
+        Env.SecretKey superuser = key(
+                member,
+                member.env("POSTGRES_USER").matches("|postgres") ? "POSTGRES_PASSWORD" : "POSTGRES_POSTGRES_PASSWORD");
+        Env.SecretKey replication =
+                key(member, member.label("name").endsWith("-ha") ? "REPMGR_PASSWORD" : "POSTGRES_REPLICATION_PASSWORD");
+        if (superuser == null) {
+            calls.note(
+                    "a password of postgres: make a Secret, and call .superuserPassword(secret, key) and .replicationPassword(secret, key)");
+        } else {
+            passwords(superuser, replication == null ? superuser : replication, calls);
+        }
+    }
+
+    private static void passwords(Env.SecretKey superuser, Env.SecretKey replication, Calls calls) {
+        calls.add("superuserPassword", superuser.secret(), superuser.key());
+        calls.add("replicationPassword", replication.secret(), replication.key());
+    }
+
+    /** Older charts have a variable from the Secret, newer ones a file of it. */
+    private static Env.@Nullable SecretKey key(Member member, String variable) {
+        if (Nodes.find(member.variable(variable), "valueFrom", "secretKeyRef") instanceof MapNode reference) {
+            return new Env.SecretKey(Nodes.text(reference, "name"), Nodes.text(reference, "key"));
+        }
+        String file = member.env(variable + "_FILE");
+        for (MapNode mount : Nodes.maps(member.container(), "volumeMounts")) {
+            String secret =
+                    Nodes.text(Nodes.named(member.set().volumes(), Nodes.text(mount, "name")), "secret", "secretName");
+            if (!secret.isEmpty() && file.startsWith(Nodes.text(mount, "mountPath"))) {
+                return new Env.SecretKey(secret, file.substring(file.lastIndexOf('/') + 1));
+            }
+        }
+        return null;
+    }
+
+    private static void ofStack(Member member, @Nullable MapNode file, Calls calls) {
+        Workload set = member.set();
+        passwords(Patroni.password(set, 0), Patroni.password(set, 1), calls);
+        List<String> roles = new ArrayList<>(Nodes.strings(file, "passwords").keySet());
+        Nodes.strings(file, "databases").forEach((name, owner) -> {
+            Env.SecretKey key = Patroni.password(set, roles.indexOf(owner));
+            calls.add("database", name, owner, key.secret(), key.key());
+        });
+        if (Nodes.text(file, "shared", "synchronous_mode_strict").equals("true")) {
+            calls.add("noLostWrites");
+        }
+        calls.note("your own parameters and lines of pg_hba in " + PostgreSqlConfig.FILE
+                + ": say them with .config(key, value) and .hba(line)");
+    }
+}

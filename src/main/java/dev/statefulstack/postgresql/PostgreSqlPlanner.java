@@ -1,0 +1,170 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.custom.CustomStack;
+import dev.statefulstack.plan.Certificate;
+import dev.statefulstack.plan.ClientNeeds;
+import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Group;
+import dev.statefulstack.plan.Identity;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Probe;
+import dev.statefulstack.plan.Rights;
+import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.plan.SqlAddresses;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.plan.Template;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The members, their Services and their rights. */
+final class PostgreSqlPlanner {
+    private static final String SQL = "postgresql";
+    private static final String API = "patroni";
+
+    /** The Role names at least so many pods, so that those which leave keep their rights until they have stopped. */
+    private static final int NAMED_PODS = 9;
+
+    private final Settings settings;
+    private final PostgreSqlConfig config;
+    private final @Nullable ClientView etcd;
+    private final Env.@Nullable SecretKey tls;
+    private final String reads;
+
+    PostgreSqlPlanner(Settings settings) {
+        this.settings = settings;
+        config = new PostgreSqlConfig(settings);
+        etcd = settings.options().find(PostgreSqlStack.ETCD);
+        tls = settings.options().find(PostgreSqlStack.TLS);
+        reads = settings.name() + "-read";
+    }
+
+    CustomStack members(CustomStack members) {
+        Probe alive = Probe.http(API, "/liveness");
+        CustomStack member = members.user(settings.user(1000))
+                .readOnlyRoot()
+                .data(Patroni.VOLUME)
+                .scratch("/tmp")
+                .port(SQL, Patroni.SQL_PORT)
+                .port(API, Patroni.API_PORT, Port.Role.PEER)
+                .file(Patroni.SCRIPT, Template.load("postgresql/member.py").fill())
+                .file(Patroni.FOLDER + PostgreSqlConfig.FILE, config.text())
+                .file(
+                        Patroni.FOLDER + "primary.sh",
+                        Template.load("postgresql/primary.sh").fill())
+                .file(
+                        Patroni.FOLDER + "collations.sh",
+                        Template.load("postgresql/collations.sh").fill())
+                .command("python3", Patroni.SCRIPT)
+                // Members call each other by address, so they need no DNS while the control plane is away.
+                .env("POD_IP", Env.Self.ADDRESS)
+                .env(Patroni.SCOPE, Patroni.scope(settings.name()))
+                .env("PATRONICTL_CONFIG_FILE", PostgreSqlConfig.RUN + "/patroni.yml")
+                .env("PGDATA", Patroni.VOLUME + "/data")
+                .env("PGUSER", PostgreSqlConfig.SUPERUSER)
+                // Patroni answers during a recovery or a copy, but not before it has reached its store.
+                .startup(alive.every(5).failures(180))
+                // A replica is ready while it streams. The failures outlast a failover, so reads go on meanwhile.
+                .readiness(Probe.http(API, "/readiness?lag=64MB").every(5).failures(9))
+                .liveness(alive.failures(6))
+                .grace(120);
+        member = tls == null ? member : member.secretFolder(PostgreSqlConfig.TLS_FOLDER, tls.secret());
+        return etcd == null ? member : member.env(Patroni.ETCD, etcd.address());
+    }
+
+    Plan complete(Plan members) {
+        Group group = members.groups().get(0);
+        Role all = group.identity().role();
+        List<Port> ports = Port.withRole(group.ports(), Port.Role.CLIENT);
+        Plan plan = members.withGroups(List.of(group.withStorage(storage(group.storage()))))
+                .without(ServicePlan.Kind.CLIENTS);
+        if (etcd == null) {
+            plan = plan.withRights(rights())
+                    .withService(new ServicePlan(
+                            settings.name(), ServicePlan.Kind.CLIENTS, all.with(Labels.STATE, Labels.PRIMARY), ports));
+        }
+        Role readers = etcd == null && settings.replicas() > 1 ? all.with(Labels.STATE, "replica") : all;
+        plan = plan.withService(new ServicePlan(reads, ServicePlan.Kind.CLIENTS, readers, ports));
+        return tls == null
+                ? plan
+                : plan.withCertificates(List.of(settings.certificate(
+                        tls.secret(), certificateNames(), EnumSet.noneOf(Certificate.Need.class))));
+    }
+
+    private Storage storage(Storage usual) {
+        List<Storage.Scratch> scratch = new ArrayList<>(usual.scratch());
+        scratch.add(Storage.Scratch.ofMemory("run", PostgreSqlConfig.RUN, "16Mi"));
+        // Parallel queries share their hash tables there, and a container has only 64 MB by itself.
+        scratch.add(
+                Storage.Scratch.ofMemory("shm", "/dev/shm", settings.resources().memory()));
+        List<Storage.Files> files = new ArrayList<>(usual.files());
+        files.addAll(config.passwordFiles().values());
+        return new Storage(usual.claims(), scratch, files);
+    }
+
+    /** Kubernetes cannot limit list, watch and create to names. Source: patroni/patroni patroni/dcs/kubernetes.py. */
+    private List<Rights.Grant> rights() {
+        List<String> maps = new ArrayList<>();
+        for (String key : List.of("config", "failover", "leader", "sync")) {
+            maps.add(Patroni.scope(settings.name()) + "-" + key);
+        }
+        List<String> pods = new ArrayList<>();
+        for (int i = 0; i < Math.max(NAMED_PODS, settings.replicas()); i++) {
+            pods.add(settings.name() + "-" + (settings.firstOrdinal() + i));
+        }
+        return List.of(
+                new Rights.Grant("configmaps", List.of("create", "list", "watch"), List.of()),
+                new Rights.Grant("configmaps", List.of("get", "patch"), maps),
+                new Rights.Grant("pods", List.of("list", "watch"), List.of()),
+                new Rights.Grant("pods", List.of("patch"), pods));
+    }
+
+    List<String> certificateNames() {
+        return settings.dns().certificateNames(List.of(Identity.headless(settings.name())), settings.name(), reads);
+    }
+
+    /** Drivers ask whether they have reached the primary, so no pool keeps a connection to a former one. */
+    ClientNeeds clientNeeds() {
+        Map<String, ClientNeeds.User> users = new TreeMap<>();
+        config.passwords().forEach((role, password) -> users.put(role, new ClientNeeds.User(null, password)));
+        users.remove(PostgreSqlConfig.STANDBY);
+        String port = ":" + Patroni.SQL_PORT;
+        StringJoiner hosts = new StringJoiner(",");
+        if (etcd == null) {
+            hosts.add(settings.dns().service(settings.name()) + port);
+        } else {
+            Identity.only(settings.name(), settings.replicas(), settings.firstOrdinal())
+                    .members(settings.dns())
+                    .forEach(member -> hosts.add(member.host() + port));
+        }
+        return ClientNeeds.of(
+                        SQL,
+                        tls == null ? null : tls.secret(),
+                        users,
+                        "call .tls(secret) to encrypt, .database(name, owner, secret, key) for a user")
+                .with(addresses(
+                        hosts.toString(),
+                        "primary",
+                        "read-write",
+                        addresses(settings.dns().service(reads) + port, "any", "any", null)));
+    }
+
+    /** Without a limit, libpq waits for a dead node as long as the kernel does. */
+    private SqlAddresses addresses(String hosts, String jdbc, String libpq, @Nullable SqlAddresses forReads) {
+        String verify = tls == null ? "" : "&sslmode=verify-full";
+        return new SqlAddresses(
+                hosts,
+                "targetServerType=" + jdbc + verify,
+                "target_session_attrs=" + libpq + "&connect_timeout=5" + verify,
+                forReads);
+    }
+}

@@ -1,0 +1,5 @@
+/** PostgreSQL. */
+@NullMarked
+package dev.statefulstack.postgresql;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package dev.statefulstack.postgresql;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import dev.statefulstack.StatefulStack;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.statefulstack.check.Finding;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+/** What lint and doctor say of anybody's Patroni. */
+class PatroniTest {
+private static final String RIGHT = """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: db-config}
+        spec: {clusterIP: None}
+        ---
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: db}
+        spec:
+          replicas: 3
+          selector: {matchLabels: {app: db}}
+          template:
+            metadata: {labels: {app: db}}
+            spec:
+              terminationGracePeriodSeconds: 30
+              containers:
+              - name: db
+                image: example.com/db:1
+                command: [patroni, /etc/patroni.yml]
+                env:
+                - {name: PATRONI_SCOPE, value: db}
+                - {name: PATRONI_KUBERNETES_USE_ENDPOINTS, value: "true"}
+                - {name: PATRONI_POSTGRESQL_DATA_DIR, value: /data/pg}
+                readinessProbe: {httpGet: {port: 8008, path: /readiness}}
+                volumeMounts: [{name: data, mountPath: /data}]
+              volumes: [{name: scratch, emptyDir: {}}]
+          volumeClaimTemplates: [{metadata: {name: data}}]
+        """;
+
+private static List<String> found(String yaml) { return StatefulStack.lint().text("db.yaml", yaml).run().findings().stream().map(Finding::id).filter(id -> id.startsWith("patroni-")).toList(); }
+
+@ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+        patroni-grace-short | Seconds: 30 | Seconds: 0
+        patroni-readiness-primary | /readiness | /primary
+        patroni-readiness-primary | /readiness | /leader
+        patroni-readiness-primary | httpGet: {port: 8008, path: /readiness} | exec: {command: [curl, -f, "localhost:8008/master"]}
+        patroni-config-service-missing | db-config | other
+        patroni-data-not-kept | data, mountPath | scratch, mountPath
+        """)
+void theLintFindsItOnlyWherePatroniRuns(String rule, String right, String wrong) {
+assertThat(found(RIGHT)).isEmpty();
+assertThat(found(RIGHT.replace(right, wrong))).containsExactly(rule);
+assertThat(found(RIGHT.replace(right, wrong).replace("[patroni,", "[cat,"))).isEmpty(); }
+
+@Test void patroniMayCreateTheServiceItself() {
+assertThat(found(RIGHT.replace("db-config", "other") + """
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: Role
+        metadata: {name: db}
+        rules: [{apiGroups: [""], resources: [services], verbs: [create]}]
+        """)).isEmpty(); }
+
+@ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+        "leader" | "replica" | no member is the primary
+        "running" | "stopped" | the primary db-0 is stopped
+        "streaming" | "running" | patronictl reinit db db-1
+        "lag": 0 | "pending_restart": true | patronictl restart db db-1
+        "scope" | "pause": true, "scope" | patronictl resume
+        """)
+void theDoctorReadsTheMembers(String right, String wrong, String said) {
+String answer = """
+        {"members": [{"name": "db-0", "role": "leader", "state": "running"}, \
+        {"name": "db-1", "role": "quorum_standby", "state": "streaming", "lag": 0}], "scope": "db"}
+        """;
+assertThat(PatroniHealth.problem(answer, 2)).isEmpty();
+assertThat(PatroniHealth.problem(answer, 3)).isEqualTo("Patroni sees 2 of 3 members");
+assertThat(PatroniHealth.problem(answer.replace(right, wrong), 2)).contains(said); }
+}

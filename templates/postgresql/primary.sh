@@ -1,0 +1,8 @@
+# Runs psql, pg_dump or another client as postgres at the primary, from any member.
+set -e
+if [ "$(psql -XAtc 'SELECT pg_is_in_recovery()' 2>/dev/null)" != f ]; then
+  PGHOST=$(patronictl dsn --role primary | sed -n 's/^host=\([^ ]*\).*/\1/p')
+  PGPASSWORD=$(cat /etc/patroni/password-0/*)
+  export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
+fi
+exec "$@"
