@@ -42,7 +42,8 @@ def configure(passwords, certificate):
     config = dict(STACK["patroni"], name=NAME)
     # An empty member that founds a cluster would lock out those with data.
     if NAME == STACK["founder"] or (DATA / "PG_VERSION").exists():
-        config["bootstrap"] = {"dcs": STACK["shared"], "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
+        shared = json.loads(json.dumps(STACK["shared"]), object_hook=lambda part: {k: v for k, v in part.items() if v is not None})
+        config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
     both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
     config["restapi"] = {
         "listen": "[::]:8008" if ":" in address else "0.0.0.0:8008",

@@ -10,6 +10,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Releases;
+import dev.statefulstack.plan.Storage;
 import dev.statefulstack.system.SystemSpec;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -103,7 +104,7 @@ public final class Patroni {
     static @Nullable MapNode file(Workload set, List<Document> manifests) {
         for (Document document : manifests) {
             if (document.kind().equals("ConfigMap") && document.name().equals(set.name() + "-config")) {
-                return json(Nodes.text(document.root(), "data", PostgreSqlConfig.FILE));
+                return json(Nodes.text(document.root(), "data", Storage.Files.flat(FOLDER + PostgreSqlConfig.FILE)));
             }
         }
         return null;

@@ -2,15 +2,20 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Severity;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.rules.ServerSettings;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.systems.Systems.Known;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +46,13 @@ final class PostgreSqlChecks extends ChecksBase {
 
     private static final String METHODS =
             "trust|reject|scram-sha-256|md5|password|gss|ident|ldap|radius|cert|pam|oauth";
+
+    /** Patroni drops a parameter that the server does not know. Read when the first of a user's own is looked at. */
+    private static final class Known {
+        static final ServerSettings ALL = new ServerSettings("PostgreSQL", Severity.WARNING, "postgresql");
+
+        private Known() {}
+    }
 
     private final Options options;
 
@@ -133,6 +145,11 @@ final class PostgreSqlChecks extends ChecksBase {
                     line,
                     "the buffers take more than three quarters of the memory",
                     "leave it out, or raise .memory(size)");
+        } else if (!key.contains(".")) {
+            // Names with a dot belong to extensions.
+            ImageReference image = settings.imageReference();
+            Version version = image == null ? null : image.version();
+            add(line, Known.ALL.remark(key, key, version == null ? null : Version.parse(version.major() + ".0")));
         }
     }
 
@@ -174,6 +191,8 @@ final class PostgreSqlChecks extends ChecksBase {
         Map<String, Env.SecretKey> passwords = new TreeMap<>();
         for (Setting<Database> said : options.given(PostgreSqlStack.DATABASE)) {
             Database database = said.get();
+            secretName(said, database.password().secret());
+            key(said, database.password().secret(), database.password().key());
             Env.SecretKey earlier = passwords.putIfAbsent(database.owner(), database.password());
             if (!isName(database.name()) || !isName(database.owner())) {
                 add(

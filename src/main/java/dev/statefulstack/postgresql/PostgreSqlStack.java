@@ -14,6 +14,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Role;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.rules.SettingRules;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
@@ -217,7 +218,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(PostgreSqlChecks.class));
+        rules.addAll(Rule.in(PostgreSqlChecks.class, SettingRules.class));
         return rules;
     }
 

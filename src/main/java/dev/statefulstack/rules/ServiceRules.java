@@ -13,6 +13,7 @@ import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.PodIndex;
 import dev.statefulstack.manifest.ServiceDocument;
 import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.plan.Labels;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -121,6 +122,7 @@ final class ServiceRules implements Check {
         if (sets.isEmpty()
                 && service.hasClusterIp()
                 && service.publishesNotReady()
+                && !Labels.PRIMARY.equals(service.selector().get(Labels.STATE))
                 && !PodIndex.isForOnePod(service.selector())) {
             document.report(
                     hasHeadlessSister(service, all) ? CLIENTS : CLIENTS.as(Severity.INFO),

@@ -74,7 +74,7 @@ public abstract class ChecksBase {
     }
 
     /** Looks at the name of a key in an object. */
-    final void key(Setting<?> setting, String name, String key) {
+    protected final void key(Setting<?> setting, String name, String key) {
         if (!Names.isDataKey(key)) {
             add(NameRules.ILLEGAL, setting, "'" + key + "' is not a valid key", "name a key of '" + name + "'");
         }

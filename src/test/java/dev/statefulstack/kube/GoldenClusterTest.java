@@ -99,8 +99,8 @@ class GoldenClusterTest {
     @Test
     void planFindsNoDifferenceToTheCluster() throws Exception {
         theyBecomeWhatTheManifestsPromise();
-        String kinds =
-                "statefulsets,deployments,services,configmaps,poddisruptionbudgets,networkpolicies,jobs,cronjobs";
+        String kinds = "statefulsets,deployments,services,configmaps,poddisruptionbudgets,networkpolicies,jobs,cronjobs"
+                + ",serviceaccounts,roles,rolebindings";
         Map<String, List<Object>> stored = new LinkedHashMap<>();
         for (Field object : ControlPlane.get().list(kinds)) {
             stored.computeIfAbsent(Manifests.namespace(object), namespace -> new ArrayList<>())

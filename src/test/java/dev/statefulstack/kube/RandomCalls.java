@@ -110,6 +110,11 @@ final class RandomCalls {
             return change(
                     (Class<?>) ((ParameterizedType) parameter.getParameterizedType()).getActualTypeArguments()[0]);
         }
+        if (parameter.getName().equals("etcd")) {
+            return new Call.Argument(
+                    StatefulStack.etcd("lock").namespace("streams").clientView(),
+                    "StatefulStack.etcd(\"lock\").namespace(\"streams\").clientView()");
+        }
         if (type == Map.class) {
             Call.Argument peers = made(Peers.class);
             return new Call.Argument(

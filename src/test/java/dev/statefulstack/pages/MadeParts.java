@@ -151,6 +151,7 @@ final class MadeParts {
         return switch (system) {
             case "etcd" -> system;
             case "rabbitmq" -> "RabbitMQ";
+            case "postgresql" -> "PostgreSQL";
             case "zookeeper" -> "ZooKeeper";
             default -> system.substring(0, 1).toUpperCase(Locale.ROOT) + system.substring(1);
         };

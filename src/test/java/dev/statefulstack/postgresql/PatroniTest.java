@@ -1,15 +1,17 @@
 package dev.statefulstack.postgresql;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import dev.statefulstack.StatefulStack;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.statefulstack.check.Finding;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.check.Finding;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** What lint and doctor say of anybody's Patroni. */
 class PatroniTest {
-private static final String RIGHT = """
+    private static final String RIGHT = """
         apiVersion: v1
         kind: Service
         metadata: {name: db-config}
@@ -39,9 +41,15 @@ private static final String RIGHT = """
           volumeClaimTemplates: [{metadata: {name: data}}]
         """;
 
-private static List<String> found(String yaml) { return StatefulStack.lint().text("db.yaml", yaml).run().findings().stream().map(Finding::id).filter(id -> id.startsWith("patroni-")).toList(); }
+    private static List<String> found(String yaml) {
+        return StatefulStack.lint().text("db.yaml", yaml).run().findings().stream()
+                .map(Finding::id)
+                .filter(id -> id.startsWith("patroni-"))
+                .toList();
+    }
 
-@ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         patroni-grace-short | Seconds: 30 | Seconds: 0
         patroni-readiness-primary | /readiness | /primary
         patroni-readiness-primary | /readiness | /leader
@@ -49,33 +57,39 @@ private static List<String> found(String yaml) { return StatefulStack.lint().tex
         patroni-config-service-missing | db-config | other
         patroni-data-not-kept | data, mountPath | scratch, mountPath
         """)
-void theLintFindsItOnlyWherePatroniRuns(String rule, String right, String wrong) {
-assertThat(found(RIGHT)).isEmpty();
-assertThat(found(RIGHT.replace(right, wrong))).containsExactly(rule);
-assertThat(found(RIGHT.replace(right, wrong).replace("[patroni,", "[cat,"))).isEmpty(); }
+    void theLintFindsItOnlyWherePatroniRuns(String rule, String right, String wrong) {
+        assertThat(found(RIGHT)).isEmpty();
+        assertThat(found(RIGHT.replace(right, wrong))).containsExactly(rule);
+        assertThat(found(RIGHT.replace(right, wrong).replace("[patroni,", "[cat,")))
+                .isEmpty();
+    }
 
-@Test void patroniMayCreateTheServiceItself() {
-assertThat(found(RIGHT.replace("db-config", "other") + """
+    @Test
+    void patroniMayCreateTheServiceItself() {
+        assertThat(found(RIGHT.replace("db-config", "other") + """
         ---
         apiVersion: rbac.authorization.k8s.io/v1
         kind: Role
         metadata: {name: db}
         rules: [{apiGroups: [""], resources: [services], verbs: [create]}]
-        """)).isEmpty(); }
+        """)).isEmpty();
+    }
 
-@ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         "leader" | "replica" | no member is the primary
         "running" | "stopped" | the primary db-0 is stopped
         "streaming" | "running" | patronictl reinit db db-1
         "lag": 0 | "pending_restart": true | patronictl restart db db-1
         "scope" | "pause": true, "scope" | patronictl resume
         """)
-void theDoctorReadsTheMembers(String right, String wrong, String said) {
-String answer = """
+    void theDoctorReadsTheMembers(String right, String wrong, String said) {
+        String answer = """
         {"members": [{"name": "db-0", "role": "leader", "state": "running"}, \
         {"name": "db-1", "role": "quorum_standby", "state": "streaming", "lag": 0}], "scope": "db"}
         """;
-assertThat(PatroniHealth.problem(answer, 2)).isEmpty();
-assertThat(PatroniHealth.problem(answer, 3)).isEqualTo("Patroni sees 2 of 3 members");
-assertThat(PatroniHealth.problem(answer.replace(right, wrong), 2)).contains(said); }
+        assertThat(PatroniHealth.problem(answer, 2)).isEmpty();
+        assertThat(PatroniHealth.problem(answer, 3)).isEqualTo("Patroni sees 2 of 3 members");
+        assertThat(PatroniHealth.problem(answer.replace(right, wrong), 2)).contains(said);
+    }
 }

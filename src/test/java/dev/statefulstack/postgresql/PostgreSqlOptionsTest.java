@@ -1,62 +1,99 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.StatefulStack;
-import org.junit.jupiter.params.provider.Arguments;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.statefulstack.plan.ClientView;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.plan.ClientView;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
 class PostgreSqlOptionsTest {
-private static final PostgreSqlStack SHOP = StatefulStack.postgresql("shop").namespace("production");
-private static final ClientView ETCD = StatefulStack.etcd("etcd").namespace("production").clientView();
+    private static final PostgreSqlStack SHOP = StatefulStack.postgresql("shop").namespace("production");
+    private static final ClientView ETCD =
+            StatefulStack.etcd("etcd").namespace("production").clientView();
 
-static Stream<Arguments> mistakes() { return Stream.of(
-Arguments.of(SHOP.config("work mem", "1"), "lower case"),
-Arguments.of(SHOP.config("work_mem", "1\nfsync=off"), "one line"),
-Arguments.of(SHOP.config("work_mem", "16Mi"), "write 16MB"),
-Arguments.of(SHOP.config("timezone", "'UTC'"), "quotes"),
-Arguments.of(SHOP.config("port", "5433"), "set by the stack"),
-Arguments.of(SHOP.config("ssl", "on"), ".tls(secret)"),
-Arguments.of(SHOP.config("max_connections", "0"), "from 25 on"),
-Arguments.of(SHOP.config("max_connections", "many"), "from 25 on"),
-Arguments.of(SHOP.config("wal_level", "minimal"), "replica or logical"),
-Arguments.of(SHOP.config("shared_buffers", "2GB"), "three quarters"),
-Arguments.of(SHOP.memory("192Mi"), "512Mi"),
-Arguments.of(SHOP.noLostWrites().config("synchronous_commit", "off"), "undoes"),
-Arguments.of(SHOP.noLostWrites().replicas(2), "writes stop"),
-Arguments.of(SHOP.hba("host all all md5"), "address and method"),
-Arguments.of(SHOP.hba("host all all all md5\nhost all all all trust"), "one line"),
-Arguments.of(SHOP.hba("host all all 10.0.0.1 md5"), "no mask"),
-Arguments.of(SHOP.hba("hostssl all all all md5"), "no effect"),
-Arguments.of(SHOP.database("", "a", "s", "k"), "empty"),
-Arguments.of(SHOP.database("a", "standby", "s", "k"), "own use"),
-Arguments.of(SHOP.database("a", "a", "Pa$$word", "k"), "name of a Secret"),
-Arguments.of(SHOP.database("a", "a", "s", "k").database("b", "a", "s", "other"), "already"),
-Arguments.of(SHOP.leaderIn(SHOP.clientView()), "of an etcd"),
-Arguments.of(SHOP.image("postgres:18.4"), "needs Patroni"),
-Arguments.of(SHOP.image("timescale/timescaledb-ha:pg18"), "which version"),
-Arguments.of(SHOP.image("example.com/patroni:14.9"), "older")); }
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                Arguments.of(SHOP.config("work mem", "1"), "lower case"),
+                Arguments.of(SHOP.config("work_mem", "1\nfsync=off"), "one line"),
+                Arguments.of(SHOP.config("work_mem", "16Mi"), "write 16MB"),
+                Arguments.of(SHOP.config("timezone", "'UTC'"), "quotes"),
+                Arguments.of(SHOP.config("shared_bufers", "1GB"), "did you mean shared_buffers"),
+                Arguments.of(SHOP.config("old_snapshot_threshold", "1"), "until 16"),
+                Arguments.of(SHOP.config("port", "5433"), "set by the stack"),
+                Arguments.of(SHOP.config("ssl", "on"), ".tls(secret)"),
+                Arguments.of(SHOP.config("max_connections", "0"), "from 25 on"),
+                Arguments.of(SHOP.config("max_connections", "many"), "from 25 on"),
+                Arguments.of(SHOP.config("wal_level", "minimal"), "replica or logical"),
+                Arguments.of(SHOP.config("shared_buffers", "2GB"), "three quarters"),
+                Arguments.of(SHOP.memory("192Mi"), "512Mi"),
+                Arguments.of(SHOP.noLostWrites().config("synchronous_commit", "off"), "undoes"),
+                Arguments.of(SHOP.noLostWrites().replicas(2), "writes stop"),
+                Arguments.of(SHOP.hba("host all all md5"), "address and method"),
+                Arguments.of(SHOP.hba("host all all all md5\nhost all all all trust"), "one line"),
+                Arguments.of(SHOP.hba("host all all 10.0.0.1 md5"), "no mask"),
+                Arguments.of(SHOP.hba("hostssl all all all md5"), "no effect"),
+                Arguments.of(SHOP.database("", "a", "s", "k"), "empty"),
+                Arguments.of(SHOP.database("a", "standby", "s", "k"), "own use"),
+                Arguments.of(SHOP.database("a", "a", "Pa$$word", "k"), "name of a Secret"),
+                Arguments.of(SHOP.database("a", "a", "s", "k").database("b", "a", "s", "other"), "already"),
+                Arguments.of(SHOP.leaderIn(SHOP.clientView()), "of an etcd"),
+                Arguments.of(SHOP.image("postgres:18.4"), "needs Patroni"),
+                Arguments.of(SHOP.image("timescale/timescaledb-ha:pg18"), "which version"),
+                Arguments.of(SHOP.image("example.com/patroni:14.9"), "older"));
+    }
 
-@ParameterizedTest(name = "{1}") @MethodSource("mistakes")
-void aMistakeHasOneFinding(PostgreSqlStack stack, String words) { assertThat(stack.findings()).singleElement().asString().contains(words); }
+    @ParameterizedTest(name = "{1}")
+    @MethodSource("mistakes")
+    void aMistakeHasOneFinding(PostgreSqlStack stack, String words) {
+        assertThat(stack.findings()).singleElement().asString().contains(words);
+    }
 
-@Test void whatPeopleWriteHasNoFinding() {
-assertThat(SHOP.replicas(2).image("example.com/patroni:18.99").config("pg_stat_statements.max", "100").hba("host all all 10.0.0.0 255.0.0.0 md5").hba("host \"a b\",c all ::1/128 ldap ldapserver=ldap ldapprefix=\"cn= \" # office").findings()).isEmpty(); }
+    @Test
+    void whatPeopleWriteHasNoFinding() {
+        assertThat(SHOP.replicas(2)
+                        .image("example.com/patroni:18.99")
+                        .config("pg_stat_statements.max", "100")
+                        .hba("host all all 10.0.0.0 255.0.0.0 md5")
+                        .hba("host \"a b\",c all ::1/128 ldap ldapserver=ldap ldapprefix=\"cn= \" # office")
+                        .findings())
+                .isEmpty();
+    }
 
-@Test void memoryAndDiskGiveTheParameters() {
-assertThat(SHOP.memory("8Gi").storage("100Gi").config("max_connections", "200").yaml()).contains("\"shared_buffers\": \"2048MB\"", "\"work_mem\": \"10MB\"", "\"max_slot_wal_keep_size\": \"25600MB\""); }
+    @Test
+    void memoryAndDiskGiveTheParameters() {
+        assertThat(SHOP.memory("8Gi")
+                        .storage("100Gi")
+                        .config("max_connections", "200")
+                        .yaml())
+                .contains(
+                        "\"shared_buffers\": \"2048MB\"",
+                        "\"work_mem\": \"10MB\"",
+                        "\"max_slot_wal_keep_size\": \"25600MB\"");
+    }
 
-@Test void clientsGetUrls() {
-assertThat(SHOP.clientView().jdbcUrl("a b/c")).isEqualTo("jdbc:postgresql://shop.production.svc.cluster.local:5432/a%20b%2Fc?targetServerType=primary");
-assertThat(SHOP.tls("tls").clientView().forReads().libpqUrl("a")).isEqualTo("postgresql://shop-read.production.svc.cluster.local:5432/a?target_session_attrs=any&connect_timeout=5&sslmode=verify-full");
-ClientView members = SHOP.leaderIn(ETCD).clientView();
-assertThat(members.address().split(",", -1)).hasSize(3).containsExactlyElementsOf(members.members());
-assertThatThrownBy(() -> ETCD.jdbcUrl("a")).hasMessageContaining("no SQL server"); }
+    @Test
+    void clientsGetUrls() {
+        assertThat(SHOP.clientView().jdbcUrl("a b/c"))
+                .isEqualTo(
+                        "jdbc:postgresql://shop.production.svc.cluster.local:5432/a%20b%2Fc?targetServerType=primary");
+        assertThat(SHOP.tls("tls").clientView().forReads().libpqUrl("a"))
+                .isEqualTo(
+                        "postgresql://shop-read.production.svc.cluster.local:5432/a?target_session_attrs=any&connect_timeout=5&sslmode=verify-full");
+        ClientView members = SHOP.leaderIn(ETCD).clientView();
+        assertThat(members.address().split(",", -1)).hasSize(3).containsExactlyElementsOf(members.members());
+        assertThatThrownBy(() -> ETCD.jdbcUrl("a")).hasMessageContaining("no SQL server");
+    }
 
-@Test void onlyTheLockInConfigMapsNeedsRights() {
-assertThat(SHOP.leaderIn(ETCD).yaml()).doesNotContain("kind: Role", "automountServiceAccountToken: true");
-assertThat(SHOP.serviceAccount("mine").yaml()).contains("kind: RoleBinding", "- name: mine").doesNotContain("\nkind: ServiceAccount"); }
+    @Test
+    void onlyTheLockInConfigMapsNeedsRights() {
+        assertThat(SHOP.leaderIn(ETCD).yaml()).doesNotContain("kind: Role", "automountServiceAccountToken: true");
+        assertThat(SHOP.serviceAccount("mine").yaml())
+                .contains("kind: RoleBinding", "- name: mine")
+                .doesNotContain("\nkind: ServiceAccount");
+    }
 }

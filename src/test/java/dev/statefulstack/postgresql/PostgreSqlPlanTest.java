@@ -1,73 +1,121 @@
 package dev.statefulstack.postgresql;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.Main;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.plan.BitnamiRelease;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import dev.statefulstack.plan.BitnamiRelease;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.statefulstack.etcd.EtcdStack;
 import org.junit.jupiter.api.io.TempDir;
-import dev.statefulstack.StatefulStack;
-import java.io.PrintStream;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.io.ByteArrayOutputStream;
-import dev.statefulstack.Main;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.EnumSource;
+
 class PostgreSqlPlanTest {
-private static final PostgreSqlStack SHOP = StatefulStack.postgresql("shop").namespace("production");
-private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("production");
+    private static final PostgreSqlStack SHOP = StatefulStack.postgresql("shop").namespace("production");
+    private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("production");
 
-@TempDir Path folder;
+    @TempDir
+    Path folder;
 
-private String plan(String old, String now) throws IOException { return run("plan", "--fail-on", "none", file("old.yaml", old), file("new.yaml", now)); }
+    private String plan(String old, String now) throws IOException {
+        return run("plan", "--fail-on", "none", file("old.yaml", old), file("new.yaml", now));
+    }
 
-private String file(String name, String text) throws IOException { return Files.writeString(folder.resolve(name), text).toString(); }
+    private String file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
 
-private static String run(String... words) { ByteArrayOutputStream out = new ByteArrayOutputStream();
-PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
-Main.run(printed, printed, words); return out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "); }
+    private static String run(String... words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
+        Main.run(printed, printed, words);
+        return out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+    }
 
-@Test void onlyAnotherMajorVersionIsRefused() throws IOException {
-assertThat(plan(SHOP.image("example.com/patroni:17.9").yaml(), SHOP.yaml())).contains("members-version-refused", "pg_dumpall");
-assertThat(plan(SHOP.image("example.com/patroni:18.1").yaml(), SHOP.yaml())).doesNotContain("members-version-refused"); }
+    @Test
+    void onlyAnotherMajorVersionIsRefused() throws IOException {
+        assertThat(plan(SHOP.image("example.com/patroni:17.9").yaml(), SHOP.yaml()))
+                .contains("members-version-refused", "pg_dumpall");
+        assertThat(plan(SHOP.image("example.com/patroni:18.1").yaml(), SHOP.yaml()))
+                .doesNotContain("members-version-refused");
+    }
 
-@Test void scalingKeepsThePodsAndHandsOverFirst() throws IOException {
-assertThat(plan(SHOP.yaml(), SHOP.replicas(2).yaml())).containsSubsequence("patronictl switchover", "kubectl apply", "delete pvc data-shop-2").doesNotContain("config-checksum"); }
+    @Test
+    void scalingKeepsThePodsAndHandsOverFirst() throws IOException {
+        assertThat(plan(SHOP.yaml(), SHOP.replicas(2).yaml()))
+                .containsSubsequence("patronictl switchover", "kubectl apply", "delete pvc data-shop-2")
+                .doesNotContain("config-checksum");
+    }
 
-@Test void whatARolloutDoesNotChangeHasSteps() throws IOException {
-String old = SHOP.database("a\"b", "one", "s", "k").yaml();
-assertThat(plan(old, SHOP.database("a\"b", "two", "s", "k").yaml())).contains("ALTER DATABASE \"a\"\"b\" OWNER TO \"two\"");
-assertThat(plan(old, SHOP.yaml())).contains("one can still log in");
-String more = SHOP.config("max_connections", "200").yaml();
-assertThat(plan(more, SHOP.yaml())).contains("patronictl restart");
-assertThat(plan(SHOP.yaml(), more)).doesNotContain("patronictl restart"); }
+    @Test
+    void whatARolloutDoesNotChangeHasSteps() throws IOException {
+        String old = SHOP.database("a\"b", "one", "s", "k").yaml();
+        assertThat(plan(old, SHOP.database("a\"b", "two", "s", "k").yaml()))
+                .contains("ALTER DATABASE \"a\"\"b\" OWNER TO \"two\"");
+        assertThat(plan(old, SHOP.yaml())).contains("one can still log in");
+        String more = SHOP.config("max_connections", "200").yaml();
+        assertThat(plan(more, SHOP.yaml())).contains("patronictl restart");
+        assertThat(plan(SHOP.yaml(), more)).doesNotContain("patronictl restart");
+    }
 
-@Test void membersThatCannotWorkTogetherStopFirst() throws IOException {
-assertThat(plan(SHOP.yaml(), SHOP.leaderIn(ETCD.clientView()).yaml())).contains("patroni-store-changed", "--replicas=0");
-assertThat(plan(SHOP.yaml(), SHOP.replicationPassword("other", "key").yaml())).contains("--replicas=0"); }
+    @Test
+    void membersThatCannotWorkTogetherStopFirst() throws IOException {
+        assertThat(plan(SHOP.yaml(), SHOP.leaderIn(ETCD.clientView()).yaml()))
+                .contains("patroni-store-changed", "--replicas=0");
+        assertThat(plan(SHOP.yaml(), SHOP.replicationPassword("other", "key").yaml()))
+                .contains("--replicas=0");
+    }
 
-@Test void theEtcdIsPartOfTheDatabase() throws IOException {
-String shop = SHOP.leaderIn(ETCD.clientView()).yaml() + "---\n";
-assertThat(plan(shop + ETCD.yaml(), shop)).contains("patroni-etcd-replaced");
-assertThat(plan(shop + ETCD.yaml(), shop + ETCD.firstOrdinal(3).yaml())).contains("patroni-etcd-replaced", "delete pod -l statefulstack.dev/patroni=shop-patroni");
-assertThat(plan(shop + ETCD.yaml(), shop + ETCD.history("2h").yaml())).doesNotContain("patroni-"); }
+    @Test
+    void theEtcdIsPartOfTheDatabase() throws IOException {
+        String shop = SHOP.leaderIn(ETCD.clientView()).yaml() + "---\n";
+        assertThat(plan(shop + ETCD.yaml(), shop)).contains("patroni-etcd-replaced");
+        assertThat(plan(shop + ETCD.yaml(), shop + ETCD.firstOrdinal(3).yaml()))
+                .contains("patroni-etcd-replaced", "delete pod -l statefulstack.dev/patroni=shop-patroni");
+        assertThat(plan(shop + ETCD.yaml(), shop + ETCD.history("2h").yaml())).doesNotContain("patroni-");
+    }
 
-@Test void aRemovedStackLeavesItsState() throws IOException {
-assertThat(plan(SHOP.yaml() + "---\n" + ETCD.yaml(), ETCD.yaml())).contains("delete configmap -l statefulstack.dev/patroni=shop-patroni"); }
+    @Test
+    void aRemovedStackLeavesItsState() throws IOException {
+        assertThat(plan(SHOP.yaml() + "---\n" + ETCD.yaml(), ETCD.yaml()))
+                .contains("delete configmap -l statefulstack.dev/patroni=shop-patroni");
+    }
 
-@Test void patronisOwnFileCountsOnlyAtTheFounding() throws IOException {
-String old = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\ndata: {patroni.yml: 'bootstrap: {dcs: {ttl: 30}} # one'}\n";
-assertThat(plan(old, old.replace("30", "40"))).contains("patronictl edit-config");
-assertThat(plan(old, old.replace("one", "two"))).doesNotContain("patronictl"); }
+    @Test
+    void patronisOwnFileCountsOnlyAtTheFounding() throws IOException {
+        String old =
+                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\ndata: {patroni.yml: 'bootstrap: {dcs: {ttl: 30}} # one'}\n";
+        assertThat(plan(old, old.replace("30", "40"))).contains("patronictl edit-config");
+        assertThat(plan(old, old.replace("one", "two"))).doesNotContain("patronictl");
+    }
 
-@ParameterizedTest @EnumSource(ChartRelease.class)
-void aReleaseIsImportedAndStoppedFirst(ChartRelease release) throws IOException {
-String image = Patroni.SPEC.defaultImage();
-assertThat(run("import", file("release.yaml", release.yaml()))).contains("StatefulStack.postgresql(\"" + release.set + "\")", image, ".superuserPassword(\"" + release.set + "\", \"" + release.key + "\")").doesNotContain("shared_preload_libraries");
-PostgreSqlStack stack = StatefulStack.postgresql(release.set).namespace("production").storage("8Gi").image(image).takesOver(BitnamiRelease.named("shop"));
-assertThat(stack.findings()).isEmpty();
-assertThat(plan(release.yaml(), stack.yaml())).containsSubsequence("What to do", "--replicas=0", "delete statefulset", "kubectl apply", "collations.sh");
-assertThat(plan(release.yaml().replace("postgresql:18.0.0", "postgresql-repmgr:17.6.0"), stack.yaml())).contains("members-version-refused"); }
+    @ParameterizedTest
+    @EnumSource(ChartRelease.class)
+    void aReleaseIsImportedAndStoppedFirst(ChartRelease release) throws IOException {
+        String image = Patroni.SPEC.defaultImage();
+        assertThat(run("import", file("release.yaml", release.yaml())))
+                .contains(
+                        "StatefulStack.postgresql(\"" + release.set + "\")",
+                        image,
+                        ".superuserPassword(\"" + release.set + "\", \"" + release.key + "\")")
+                .doesNotContain("shared_preload_libraries");
+        PostgreSqlStack stack = StatefulStack.postgresql(release.set)
+                .namespace("production")
+                .storage("8Gi")
+                .image(image)
+                .takesOver(BitnamiRelease.named("shop"));
+        assertThat(stack.findings()).isEmpty();
+        assertThat(plan(release.yaml(), stack.yaml()))
+                .containsSubsequence(
+                        "What to do", "--replicas=0", "delete statefulset", "kubectl apply", "collations.sh");
+        assertThat(plan(release.yaml().replace("postgresql:18.0.0", "postgresql-repmgr:17.6.0"), stack.yaml()))
+                .contains("members-version-refused");
+    }
 }

@@ -1,0 +1,729 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+rules:
+- resources:
+  - configmaps
+  apiGroups:
+  - ""
+  verbs:
+  - create
+  - list
+  - watch
+- resources:
+  - configmaps
+  apiGroups:
+  - ""
+  resourceNames:
+  - shop-patroni-config
+  - shop-patroni-failover
+  - shop-patroni-leader
+  - shop-patroni-sync
+  verbs:
+  - get
+  - patch
+- resources:
+  - pods
+  apiGroups:
+  - ""
+  verbs:
+  - list
+  - watch
+- resources:
+  - pods
+  apiGroups:
+  - ""
+  resourceNames:
+  - shop-0
+  - shop-1
+  - shop-2
+  - shop-3
+  - shop-4
+  - shop-5
+  - shop-6
+  - shop-7
+  - shop-8
+  verbs:
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+roleRef:
+  name: shop
+  kind: Role
+  apiGroup: rbac.authorization.k8s.io
+subjects:
+- name: shop
+  namespace: production
+  kind: ServiceAccount
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-config
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+data:
+  etc.patroni.collations.sh: |
+    # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
+    set -eo pipefail
+    [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
+    psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
+      PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
+    CREATE TEMP VIEW stale AS
+      SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database
+        WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
+      UNION ALL
+      SELECT format('ALTER COLLATION %s REFRESH VERSION', oid::regcollation) FROM pg_collation
+        WHERE CASE WHEN oid IN (SELECT refobjid FROM pg_depend WHERE refclassid = 'pg_collation'::regclass)
+          THEN collversion <> pg_collation_actual_version(oid) END;
+    SELECT format('REINDEX DATABASE %I', current_database()) WHERE EXISTS (TABLE stale) \gexec
+    TABLE stale \gexec
+    SQL
+    done
+  etc.patroni.member.py: |
+    """Starts Patroni, and keeps the server in line with stack.json and the Secrets."""
+    import fcntl, hashlib, json, os, pwd, signal, ssl, subprocess, sys, time
+    from pathlib import Path
+    from urllib.error import HTTPError
+    from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
+
+    STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
+    NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
+    DATA, CONFIG = Path(os.environ["PGDATA"]), Path(os.environ["PATRONICTL_CONFIG_FILE"])
+    RUN = CONFIG.parent
+    ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+
+
+    def say(text):
+        print("member.py:", text, file=sys.stderr, flush=True)
+
+
+    def run(*command, text="", **variables):
+        return subprocess.run(command, input=text, env=dict(os.environ, **variables), capture_output=True, text=True)
+
+
+    def host(address):
+        return "[" + address + "]" if ":" in address else address
+
+
+    def write(path, text):
+        new = path.with_suffix(".new")
+        new.write_text(text)
+        new.replace(path)
+
+
+    def read_secrets():
+        passwords = {role: Path(file).read_text().rstrip("\r\n") for role, file in STACK["passwords"].items()}
+        return passwords, {Path(file).name: Path(file).read_text() for file in STACK["certificate"]}
+
+
+    def configure(passwords, certificate):
+        # Copies, because PostgreSQL refuses a key that others can read.
+        for name, text in certificate.items():
+            write(RUN / name, text)
+        address = host(os.environ["POD_IP"])
+        config = dict(STACK["patroni"], name=NAME)
+        # An empty member that founds a cluster would lock out those with data.
+        if NAME == STACK["founder"] or (DATA / "PG_VERSION").exists():
+            shared = json.loads(json.dumps(STACK["shared"]), object_hook=lambda part: {k: v for k, v in part.items() if v is not None})
+            config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
+        both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
+        config["restapi"] = {
+            "listen": "[::]:8008" if ":" in address else "0.0.0.0:8008",
+            "connect_address": address + ":8008",
+            "authentication": {"username": "patroni", "password": both},
+        }
+        roles = {"superuser": "postgres", "replication": "standby", "rewind": "standby"}
+        config["postgresql"].update(
+            data_dir=str(DATA),
+            connect_address=address + ":5432",
+            authentication={use: {"username": role, "password": passwords[role]} for use, role in roles.items()},
+        )
+        write(CONFIG, json.dumps(config, ensure_ascii=False))
+
+
+    def share():
+        """Patroni reads these settings from its file only at the founding, and from its store ever after."""
+        shared = json.dumps(STACK["shared"])
+        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
+
+
+    def sql(script, **values):
+        """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
+        quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
+                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s")
+        script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
+        done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
+                   PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
+        if done.returncode:
+            raise RuntimeError(done.stderr.strip())
+
+
+    def provide(passwords):
+        for role, password in passwords.items():
+            sql("""SELECT format('CREATE ROLE %I LOGIN', :'role') WHERE :'role' NOT IN (SELECT rolname FROM pg_roles) \\gexec
+                ALTER ROLE :"role" PASSWORD :'password';""", role=role, password=password)
+        # The functions are those that pg_rewind calls.
+        sql("""ALTER ROLE standby REPLICATION;
+            GRANT CONNECT ON DATABASE postgres TO standby;
+            GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+                pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO standby;""")
+        for name, owner in STACK["databases"].items():
+            sql("""SELECT format('CREATE DATABASE %I OWNER %I', :'name', :'owner')
+                WHERE :'name' NOT IN (SELECT datname FROM pg_database) \\gexec""", name=name, owner=owner)
+
+
+    def unlabel_others(store):
+        """A primary that is dead or cut off cannot remove its own label, and would stay in the Service."""
+        api = build_opener(ProxyHandler({}), HTTPSHandler(context=ssl.create_default_context(cafile=ACCOUNT / "ca.crt")))
+        pods = "https://%s:%s/api/v1/namespaces/%s/pods" % (
+            host(os.environ["KUBERNETES_SERVICE_HOST"]), os.environ["KUBERNETES_SERVICE_PORT"], store["namespace"])
+        headers = {"Authorization": "Bearer " + (ACCOUNT / "token").read_text(), "Content-Type": "application/merge-patch+json"}
+        query = "?labelSelector=%s=%s,%s=primary" % (store["scope_label"], SCOPE, store["role_label"])
+        patch = json.dumps({"metadata": {"labels": {store["role_label"]: None}}}).encode()
+        with api.open(Request(pods + query, headers=headers), timeout=5) as answer:
+            others = {pod["metadata"]["name"] for pod in json.load(answer)["items"]} - {NAME}
+        for other in others:
+            api.open(Request(pods + "/" + other, patch, headers, method="PATCH"), timeout=5).close()
+            say(other + " is no longer labelled as the primary")
+
+
+    def attempt(step, *arguments):
+        try:
+            step(*arguments)
+            return True
+        except Exception as error:
+            say("%s failed, and is tried again: %s" % (step.__name__, error))
+            time.sleep(5)
+            return False
+
+
+    class Watcher:
+        def __init__(self, secrets, is_shared):
+            self.secrets, self.is_shared = secrets, is_shared
+            self.provided, self.next_look = None, 0
+            self.patroni = build_opener(ProxyHandler({}))
+
+        def watch(self):
+            try:
+                self.patroni.open("http://127.0.0.1:8008/primary", timeout=5).close()
+                is_primary = True
+            except HTTPError:
+                is_primary = False
+            except OSError:
+                return
+            secrets = read_secrets()
+            if secrets != self.secrets:
+                say("a Secret has changed")
+                configure(*secrets)
+                os.kill(os.getppid(), signal.SIGHUP)
+                self.secrets = secrets
+            if not is_primary:
+                self.provided, self.next_look = None, 0
+                return
+            store = STACK["patroni"].get("kubernetes")
+            if store and time.monotonic() >= self.next_look and attempt(unlabel_others, store):
+                self.next_look = time.monotonic() + 30
+            if self.provided != secrets[0] and attempt(provide, secrets[0]):
+                self.provided = secrets[0]
+            self.is_shared = self.is_shared or share()
+
+
+    def prepare_volume():
+        # After a forced deletion, the old pod may still run on this volume. PostgreSQL's own lock does not see other pods.
+        lock = os.open(DATA.with_name("member.lock"), os.O_CREAT | os.O_RDWR, 0o660)
+        os.set_inheritable(lock, True)
+        say("locking the volume")
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if DATA.exists():
+            # fsGroup opens the directory to the group, which PostgreSQL refuses.
+            DATA.chmod(0o700)
+        if (DATA / "PG_VERSION").exists():
+            (DATA / "postmaster.pid").unlink(missing_ok=True)
+            # Bitnami's images keep these elsewhere.
+            for name in "postgresql.conf", "pg_hba.conf", "pg_ident.conf":
+                (DATA / name).touch()
+            was, server = (DATA / "PG_VERSION").read_text().strip(), run("postgres", "--version").stdout.split()[2]
+            if not server.startswith(was):
+                sys.exit("The data directory was initialized by PostgreSQL version %s, and the image has %s" % (was, server))
+
+
+    def name_user():
+        """initdb wants a name for the user, and the image has none for an id that the cluster chose."""
+        try:
+            pwd.getpwuid(os.getuid())
+        except KeyError:
+            write(RUN / "passwd", "postgres:x:%d:%d::/tmp:/bin/sh\n" % (os.getuid(), os.getgid()))
+            os.environ.update(LD_PRELOAD="libnss_wrapper.so", NSS_WRAPPER_PASSWD=str(RUN / "passwd"), NSS_WRAPPER_GROUP="/etc/group")
+
+
+    def let_primary_go_first():
+        """An empty store does not know who has the last writes. At a takeover, that pod may still be pulling its image."""
+        seconds = 60 if (DATA / "patroni.dynamic.json").exists() else 600
+        say("waiting up to %d s for the former primary" % seconds)
+        end = time.monotonic() + seconds
+        while time.monotonic() < end and '"Leader"' not in run("timeout", "30", "patronictl", "list", "-f", "json").stdout:
+            time.sleep(5)
+
+
+    def main():
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+        os.umask(0o077)
+        prepare_volume()
+        name_user()
+        secrets = read_secrets()
+        for role in "postgres", "standby":
+            if not secrets[0][role]:
+                sys.exit("The password of %s is empty: put one into its Secret" % role)
+        configure(*secrets)
+        is_shared = share()
+        if not is_shared and (DATA / "standby.signal").exists():
+            let_primary_go_first()
+        if os.fork():
+            os.execvp("patroni", ["patroni", str(CONFIG)])
+        watcher = Watcher(secrets, is_shared)
+        while True:
+            time.sleep(1)
+            attempt(watcher.watch)
+
+
+    main()
+  etc.patroni.primary.sh: |
+    # Runs psql, pg_dump or another client as postgres at the primary, from any member.
+    set -e
+    if [ "$(psql -XAtc 'SELECT pg_is_in_recovery()' 2>/dev/null)" != f ]; then
+      PGHOST=$(patronictl dsn --role primary | sed -n 's/^host=\([^ ]*\).*/\1/p')
+      PGPASSWORD=$(cat /etc/patroni/password-0/*)
+      export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
+    fi
+    exec "$@"
+  etc.patroni.stack.json: |
+    {
+      "founder": "shop-0",
+      "passwords": {
+        "postgres": "/etc/patroni/password-0/password",
+        "standby": "/etc/patroni/password-1/replication-password"
+      },
+      "databases": {},
+      "certificate": [],
+      "shared": {
+        "ttl": 30,
+        "loop_wait": 5,
+        "retry_timeout": 10,
+        "failsafe_mode": true,
+        "synchronous_mode": "off",
+        "synchronous_mode_strict": false,
+        "ignore_slots": [
+          {
+            "type": "logical"
+          }
+        ],
+        "postgresql": {
+          "use_pg_rewind": true,
+          "parameters": {
+            "max_connections": null,
+            "max_locks_per_transaction": null,
+            "max_prepared_transactions": null,
+            "max_replication_slots": null,
+            "max_wal_senders": null,
+            "max_worker_processes": null,
+            "track_commit_timestamp": null,
+            "wal_keep_size": null,
+            "wal_level": null,
+            "wal_log_hints": null
+          }
+        }
+      },
+      "patroni": {
+        "kubernetes": {
+          "namespace": "production",
+          "labels": {},
+          "scope_label": "statefulstack.dev/patroni",
+          "role_label": "statefulstack.dev/state"
+        },
+        "postgresql": {
+          "listen": "*:5432",
+          "pgpass": "/var/run/postgresql/pgpass",
+          "use_unix_socket": true,
+          "use_unix_socket_repl": true,
+          "basebackup": {
+            "checkpoint": "fast"
+          },
+          "pg_hba": [
+            "local all,replication all trust",
+            "host replication,postgres standby all scram-sha-256",
+            "host all all all scram-sha-256"
+          ],
+          "parameters": {
+            "effective_cache_size": "1536MB",
+            "huge_pages": "off",
+            "maintenance_work_mem": "128MB",
+            "max_slot_wal_keep_size": "2560MB",
+            "max_wal_size": "1024MB",
+            "shared_buffers": "512MB",
+            "shared_preload_libraries": "",
+            "unix_socket_directories": "/var/run/postgresql",
+            "work_mem": "5MB"
+          }
+        }
+      }
+    }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+spec:
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+  - name: patroni
+    protocol: TCP
+    port: 8008
+    targetPort: 8008
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: primary
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: primary
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-read
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: replica
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: replica
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    app.kubernetes.io/version: pg18.4-ts2.28.2-oss
+    statefulstack.dev/patroni: shop-patroni
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: shop-patroni
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: postgresql
+        statefulstack.dev/patroni: shop-patroni
+      annotations:
+        statefulstack.dev/config-checksum: "7f4c6bd5c35854a9cd5ef3e2ec5b852306a72794bee7bda3e99add663cd28ec8"
+    spec:
+      terminationGracePeriodSeconds: 120
+      serviceAccountName: shop
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      containers:
+      - name: shop
+        image: timescale/timescaledb-ha:pg18.4-ts2.28.2-oss
+        command:
+        - python3
+        - /etc/patroni/member.py
+        ports:
+        - name: postgresql
+          protocol: TCP
+          containerPort: 5432
+        - name: patroni
+          protocol: TCP
+          containerPort: 8008
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.podIP
+        - name: PATRONI_SCOPE
+          value: shop-patroni
+        - name: PATRONICTL_CONFIG_FILE
+          value: /var/run/postgresql/patroni.yml
+        - name: PGDATA
+          value: /home/postgres/pgdata/data
+        - name: PGUSER
+          value: postgres
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: 500m
+            ephemeral-storage: 1024Mi
+            memory: 2Gi
+        volumeMounts:
+        - name: data
+          mountPath: /home/postgres/pgdata
+        - name: scratch-tmp
+          mountPath: /tmp
+        - name: run
+          mountPath: /var/run/postgresql
+        - name: shm
+          mountPath: /dev/shm
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/member.py
+          subPath: etc.patroni.member.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/stack.json
+          subPath: etc.patroni.stack.json
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/primary.sh
+          subPath: etc.patroni.primary.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/collations.sh
+          subPath: etc.patroni.collations.sh
+        - name: password-0
+          readOnly: true
+          mountPath: /etc/patroni/password-0
+        - name: password-1
+          readOnly: true
+          mountPath: /etc/patroni/password-1
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            port: patroni
+            path: /liveness
+          periodSeconds: 10
+          timeoutSeconds: 5
+        readinessProbe:
+          failureThreshold: 9
+          httpGet:
+            port: patroni
+            path: /readiness?lag=64MB
+          periodSeconds: 5
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 180
+          httpGet:
+            port: patroni
+            path: /liveness
+          periodSeconds: 5
+          timeoutSeconds: 5
+      volumes:
+      - name: scratch-tmp
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: run
+        emptyDir:
+          medium: Memory
+          sizeLimit: 16Mi
+      - name: shm
+        emptyDir:
+          medium: Memory
+          sizeLimit: 2Gi
+      - name: config
+        configMap:
+          name: shop-config
+      - name: password-0
+        secret:
+          items:
+          - key: password
+            path: password
+          secretName: shop
+      - name: password-1
+        secret:
+          items:
+          - key: replication-password
+            path: replication-password
+          secretName: shop
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/name: postgresql
+            statefulstack.dev/patroni: shop-patroni
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/name: postgresql
+            statefulstack.dev/patroni: shop-patroni
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      resources:
+        requests:
+          storage: 10Gi
+      accessModes:
+      - ReadWriteOnce
+  serviceName: shop-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: shop-patroni
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 5432
+  - ports:
+    - protocol: TCP
+      port: 8008
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: shop-patroni
+  policyTypes:
+  - Ingress

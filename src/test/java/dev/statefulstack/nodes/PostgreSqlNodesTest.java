@@ -1,0 +1,191 @@
+package dev.statefulstack.nodes;
+
+import static dev.statefulstack.nodes.PostgreSqlMembers.SHOP;
+import static dev.statefulstack.nodes.PostgreSqlMembers.psql;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.statefulstack.Golden;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Kubectl;
+import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.postgresql.PostgreSqlStack;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** PostgreSQL on real nodes. */
+class PostgreSqlNodesTest {
+    private static final String SYSTEM = "postgresql";
+    private static final PostgreSqlStack SMALL = SHOP.cpu("300m").memory("512Mi");
+
+    @Test
+    void itFailsOver() throws IOException {
+        try (Scenario scenario = new Scenario(SYSTEM)) {
+            PostgreSqlMembers members =
+                    PostgreSqlMembers.start(scenario, Golden.read(SYSTEM, "three-members"), SHOP.clientView());
+            assertThat(members.client()
+                            .insist(psql(
+                                    SHOP.clientView().forReads().libpqUrl("postgres"),
+                                    "postgres",
+                                    scenario.secret("shop", "password"),
+                                    "SELECT pg_is_in_recovery()")))
+                    .isEqualTo("t");
+            scenario.mayLoseWrites().loseDisk("shop-0");
+            scenario.mayLoseWrites().drainNodeOf(members.primary());
+            scenario.mayLoseWrites()
+                    .update(
+                            "an update",
+                            SHOP.noLostWrites().config("max_connections", "120").yaml());
+            scenario.eventually(
+                    "the update counts",
+                    () -> assertThat(
+                                    members.atPrimary(
+                                            "postgres",
+                                            "SELECT current_setting('max_connections'), count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"))
+                            .isEqualTo("120|2"));
+            scenario.deleteByForce(members.primary());
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void noLostWritesLosesNone() throws IOException {
+        try (Scenario scenario = new Scenario(SYSTEM)) {
+            PostgreSqlStack stack = SMALL.noLostWrites().config("max_connections", "120");
+            PostgreSqlMembers members = PostgreSqlMembers.start(scenario, stack.yaml(), SHOP.clientView());
+            scenario.loseDisk("shop-0");
+            scenario.drainNodeOf(members.primary());
+            scenario.update("an update", stack.config("work_mem", "7MB").yaml());
+            assertThat(members.atPrimary("postgres", "SHOW work_mem")).isEqualTo("7MB");
+            scenario.update("a lower limit", SMALL.noLostWrites().yaml());
+            for (int i = 0; i < 3; i++) {
+                assertThat(members.in("shop-" + i, "psql -Atc 'SHOW max_connections'"))
+                        .isEqualTo("100");
+            }
+            scenario.update("a fourth member", SMALL.noLostWrites().replicas(4).yaml());
+            scenario.stage("a switchover", () -> members.handOverTo("shop-3"));
+            scenario.update("the primary leaves", SMALL.noLostWrites().yaml());
+        }
+    }
+
+    /** With a user that the image does not know, and the group root, as OpenShift gives them. */
+    @Test
+    @Tag("release")
+    void secretsChangeAndADumpComesBack() throws IOException {
+        PostgreSqlStack plain = SMALL.replicas(2).edit(StatefulSet.class, "shop", set -> {
+            var security = set.getSpec().getTemplate().getSpec().getSecurityContext();
+            security.setRunAsUser(1_000_680_000L);
+            security.setRunAsGroup(0L);
+            security.setFsGroup(1_000_680_000L);
+        });
+        String odd = "O'Neil \"x\"; $y";
+        PostgreSqlStack stack = plain.tls("shop-tls")
+                .hba("host template1 all all reject")
+                .database("orders", odd, "orders-db", "password");
+        try (Scenario scenario = new Scenario(SYSTEM)) {
+            scenario.type(Pages.block(SYSTEM, "create secret"));
+            scenario.type("kubectl -n production create secret generic orders-db --from-literal=password="
+                    + Kubectl.word(odd));
+            scenario.certificate("shop-tls", stack.certificateNames());
+            scenario.start(
+                    plain.database("orders", "first", "orders-db", "password").yaml());
+            scenario.update("TLS, pg_hba and another owner", stack.yaml());
+            PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");
+            Client client = members.client();
+            String url = stack.clientView().libpqUrl("orders") + "&sslrootcert=/tmp/ca.crt";
+            trust(scenario, client);
+            client.insist(psql(url, odd, odd, "CREATE TABLE IF NOT EXISTS kept AS SELECT 42"));
+            assertThatThrownBy(() -> client.ask(psql(url.replace("verify-full", "disable"), odd, odd, "")))
+                    .hasMessageContaining("no encryption");
+            assertThatThrownBy(() -> client.ask(psql(url.replace("/orders", "/template1"), odd, odd, "")))
+                    .hasMessageContaining("rejects connection");
+            assertThat(members.in(
+                            "shop-0",
+                            "python3 -c \"import http.client as h; c = h.HTTPConnection('127.0.0.1', 8008);"
+                                    + " c.request('POST', '/reload'); print(c.getresponse().status)\""))
+                    .isEqualTo("401");
+
+            scenario.stage("new passwords and a new certificate", () -> {
+                scenario.type("""
+        rm tls.key ca.crt
+        kubectl -n production patch secret orders-db -p '{"stringData": {"password": "new"}}'
+        kubectl -n production patch secret shop -p '{"stringData": {"password": "a:b", "replication-password": "c d"}}'
+        """);
+                scenario.certificate("shop-tls", stack.certificateNames());
+                trust(scenario, client);
+                client.insist(psql(url, odd, "new", "TABLE kept"));
+                client.insist(psql(
+                        url.replace("//shop", "//shop-read").replace("read-write", "any"),
+                        "postgres",
+                        "a:b",
+                        "TABLE kept"));
+                members.handOverTo(members.primary().equals("shop-0") ? "shop-1" : "shop-0");
+            });
+            scenario.stage("Patroni's ConfigMaps are deleted", () -> {
+                scenario.type(Pages.block(SYSTEM, "delete configmap"));
+                scenario.eventually(
+                        "they are back",
+                        () -> assertThat(members.in("shop-0", "patronictl show-config"))
+                                .contains("failsafe_mode: true"));
+            });
+            assertThat(scenario.type(Pages.block(SYSTEM, "patronictl list"))).contains("Leader");
+            scenario.type(Pages.block(SYSTEM, "pg_dump"));
+            startEmpty(scenario, "delete configmap");
+            scenario.eventually(
+                    "the database is empty",
+                    () -> assertThatThrownBy(() -> client.ask(psql(url, odd, "new", "TABLE kept")))
+                            .hasMessageContaining("\"kept\" does not exist"));
+            scenario.type(Pages.block(SYSTEM, "pg_restore"));
+            assertThat(client.insist(psql(url, odd, "new", "TABLE kept"))).isEqualTo("42");
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void theLockMovesToAnEtcd() throws IOException {
+        EtcdStack etcd =
+                StatefulStack.etcd("etcd").namespace("production").replicas(1).cpu("100m");
+        PostgreSqlStack stack = SMALL.replicas(2).leaderIn(etcd.clientView());
+        try (Scenario scenario = new Scenario(SYSTEM, "etcd")) {
+            scenario.cannotAnswer("etcd.*-- (hostname|getent) ");
+            PostgreSqlMembers members = PostgreSqlMembers.start(
+                    scenario, etcd.yaml() + "---\n" + SMALL.replicas(2).yaml(), stack.clientView());
+            scenario.update("the lock moves", etcd.yaml() + "---\n" + stack.yaml());
+            scenario.mayLoseWrites().deleteByForce(members.primary());
+            scenario.stage("the etcd is away for a minute", () -> scenario.type("""
+        kubectl -n production scale statefulset/etcd --replicas=0
+        sleep 60
+        kubectl -n production scale statefulset/etcd --replicas=1
+        """));
+            scenario.stage("the etcd loses its data", () -> {
+                scenario.deleteDisk("etcd-0");
+                scenario.type(Pages.block(SYSTEM, "delete pod -l"));
+            });
+            scenario.afterEachStage(() -> members.atPrimary("postgres", "CREATE TABLE numbers (n int)"));
+            startEmpty(scenario.mayLoseWrites(), "etcdctl del");
+        }
+    }
+
+    private static void trust(Scenario scenario, Client client) {
+        client.ask("echo " + scenario.type("base64 -w 0 tls.crt") + " | base64 -d >/tmp/ca.crt");
+    }
+
+    private static void startEmpty(Scenario scenario, String cure) {
+        scenario.type("kubectl -n production delete statefulset/shop pvc/data-shop-0 pvc/data-shop-1");
+        scenario.stage("a start with empty volumes", () -> {
+            scenario.type("kubectl apply -f manifests.yaml");
+            scenario.eventually(
+                    "they wait",
+                    () -> assertThat(scenario.type("kubectl -n production logs shop-0"))
+                            .contains("waiting for leader to bootstrap"));
+            scenario.eventually(
+                    "the doctor says why",
+                    () -> assertThat(scenario.run("statefulstack doctor -n production --ask-servers | tee -a asked.log")
+                                    .out())
+                            .contains("no member is the primary"));
+            scenario.type(Pages.block(SYSTEM, cure));
+        });
+    }
+}
