@@ -151,12 +151,31 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage(ROOT + ".maven..");
 
+    /** Patroni's own files and answers are YAML and JSON. */
+    @ArchTest
+    static final ArchRule postgreSqlReadsAndWritesTextToo = room(
+            "postgresql",
+            "postgresql",
+            "yaml",
+            "stack",
+            "plan",
+            "rules",
+            "manifest",
+            "check",
+            "change",
+            "tree",
+            "system",
+            "custom",
+            "adopt");
+
     @ArchTest
     static final ArchRule systemsKnowNeitherObjectsNorTextNorEachOther = classes()
             .that(new DescribedPredicate<JavaClass>("belong to a system") {
                 @Override
                 public boolean test(JavaClass type) {
-                    return !room(type).isEmpty() && !SHARED.contains(room(type));
+                    return !room(type).isEmpty()
+                            && !SHARED.contains(room(type))
+                            && !room(type).equals("postgresql");
                 }
             })
             .should(new OnlyUse(Set.of(

@@ -31,7 +31,9 @@ final class Recreation {
     }
 
     Remedy remedy() {
-        boolean service = !subject.below("spec", "serviceName").isEmpty();
+        StatefulSetPair set = new StatefulSetPair(subject.pair(), before, after);
+        boolean stops = set.isTakenOverAfterStop();
+        boolean service = !stops && !subject.below("spec", "serviceName").isEmpty();
         Remedy remedy = service
                 ? Remedy.fix(
                         "keep the Service " + before.serviceName() + " until no list names a pod under it any more")
@@ -41,6 +43,9 @@ final class Recreation {
         }
         grow(remedy);
         keepClass(remedy);
+        if (stops) {
+            return remedy.stopFirst(set).again(before.document());
+        }
         relabel(remedy);
         boolean restarts = !addedClaims().isEmpty() || service;
         remedy.replace(

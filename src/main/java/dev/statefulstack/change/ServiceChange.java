@@ -256,7 +256,11 @@ final class ServiceChange {
         boolean rolling = false;
         for (Workload workload : subject.versions().before().selected(before.namespace(), old)) {
             Workload next = subject.versions().after().same(workload);
-            if (!Workload.selects(now, workload.podLabels())) {
+            boolean stopsFirst = next != null
+                    && Workload.selects(now, next.podLabels())
+                    && new StatefulSetPair(subject.versions().pairOf(next.document()), workload, next)
+                            .isTakenOverAfterStop();
+            if (!stopsFirst && !Workload.selects(now, workload.podLabels())) {
                 lost.add(workload);
                 rolling |= next != null && Workload.selects(now, next.podLabels());
             }

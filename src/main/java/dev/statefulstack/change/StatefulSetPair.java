@@ -44,6 +44,17 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
                 && Nodes.find(after.document().root(), "metadata", "annotations", Labels.TAKES_OVER) != null;
     }
 
+    /**
+     * Whether the stack that takes over has a label of its own in the selector, to keep the chart's pods out of its set and its
+     * Services: they cannot work beside its members, and stop first.
+     */
+    boolean isTakenOverAfterStop() {
+        return isTakenOver()
+                && after.selector().keySet().stream()
+                        .anyMatch(key -> key.startsWith(Labels.OWN)
+                                && !before.podLabels().containsKey(key));
+    }
+
     /** Whether Kubernetes deletes the volumes of the members that scaling down removes. */
     boolean isClaimDeleted() {
         return Nodes.text(after.document().root(), "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")

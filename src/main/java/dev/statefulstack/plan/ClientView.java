@@ -1,9 +1,9 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -141,8 +141,15 @@ public final class ClientView implements Env.Source {
         if (database == null || database.isEmpty()) {
             throw new IllegalArgumentException("a URL of " + this + " needs the name of a database");
         }
-        return protocol() + "://" + address() + "/"
-                + URLEncoder.encode(database, StandardCharsets.UTF_8).replace("+", "%20") + "?" + parameters;
+        StringBuilder path = new StringBuilder();
+        for (byte each : database.getBytes(StandardCharsets.UTF_8)) {
+            boolean isPlain = each > 0 && (Character.isLetterOrDigit(each) || "-_.".indexOf(each) >= 0);
+            path.append(
+                    isPlain
+                            ? Character.toString(each)
+                            : "%" + HexFormat.of().withUpperCase().toHexDigits(each));
+        }
+        return protocol() + "://" + address() + "/" + path + "?" + parameters;
     }
 
     private SqlAddresses sql() {

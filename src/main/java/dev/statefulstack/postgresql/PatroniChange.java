@@ -169,15 +169,12 @@ final class PatroniChange {
                         Remedy.fix("keep it, or name another etcd in .leaderIn(...)"));
             } else if (Collections.disjoint(claims(old), claims(now.get(0)))
                     && !claims(old).isEmpty()) {
+                String restart = Kubectl.call(set.after().document(), "delete", "pod", "-l", selector(server));
                 add(
                         Effect.AT_RISK,
                         ETCD,
-                        old.document() + " has the leader lock, and gets other volumes",
-                        Remedy.steps()
-                                .after(
-                                        "Restart all members when the new etcd is ready.",
-                                        List.of(Kubectl.call(
-                                                set.after().document(), "delete", "pod", "-l", selector(server)))));
+                        old.document() + " has the leader lock, and gets other volumes. The members need: " + restart,
+                        Remedy.steps().after("Restart all members when the new etcd is ready.", List.of(restart)));
             }
         }
     }
