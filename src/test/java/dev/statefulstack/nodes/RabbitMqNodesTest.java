@@ -20,7 +20,7 @@ class RabbitMqNodesTest {
             // Its pods have an init container, which once hid this cause.
             scenario.apply(Golden.read("rabbitmq", "three-nodes"));
             scenario.awaitCause("it is not created: MountVolume.SetUp failed .* secret \"rabbitmq\" not found");
-            start(scenario.expecting("it is not created: MountVolume.SetUp failed"));
+            start(scenario);
             scenario.deleteByForce(leader(scenario));
             scenario.drainNodeOf(leader(scenario));
             scenario.update("an update", THREE.memory("1536Mi").yaml());

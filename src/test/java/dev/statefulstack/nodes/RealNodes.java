@@ -23,6 +23,9 @@ public final class RealNodes {
     /** A pod may take ten minutes to stop. It only matters where something is wrong. */
     public static final Duration LONG = Duration.ofMinutes(15);
 
+    /** For a shell, up to the name of the class. */
+    static final String JAVA = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xms32m -cp '" + System.getProperty("java.class.path") + "' ";
+
     private static @Nullable RealNodes running;
 
     private final Path folder;
@@ -95,8 +98,7 @@ public final class RealNodes {
 
     /** Runs what a user would type, where {@code kubectl} and {@code statefulstack} work; the first command that fails ends it. */
     public Result run(String commands) {
-        String command = "statefulstack() { java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp '"
-                + System.getProperty("java.class.path") + "' dev.statefulstack.Main \"$@\"; }\n" + commands;
+        String command = "statefulstack() { " + JAVA + "dev.statefulstack.Main \"$@\"; }\n" + commands;
         return call("run", "bash", "-e", "-o", "pipefail", "-c", command);
     }
 

@@ -66,7 +66,7 @@ final class Rounds {
      *
      * @return whether all StatefulSets have their pods, and all of these are ready
      */
-    boolean look() {
+    synchronized boolean look() {
         Path state = folder.resolve("state.json");
         String kinds = "statefulsets,pods,services,endpointslices,persistentvolumeclaims,poddisruptionbudgets,events";
         try {

@@ -46,6 +46,7 @@ public final class Scenario implements AutoCloseable {
     private final Map<String, Pattern> repeated = new HashMap<>();
     private final Path folder;
     private final Rounds rounds;
+    private final Resident statefulstack;
     private @Nullable Writes writes;
     private Runnable caughtUp = () -> {};
     private String unanswered = "";
@@ -61,6 +62,7 @@ public final class Scenario implements AutoCloseable {
         images.addAll(cluster.images(system));
         images.addAll(cluster.images(moreImages));
         type(Namespace.CREATE);
+        statefulstack = new Resident(cluster, folder);
         say(String.join(", ", images) + "; logs in " + folder);
     }
 
@@ -231,7 +233,7 @@ public final class Scenario implements AutoCloseable {
     }
 
     private void follow(String what, String versions) {
-        String plan = type("statefulstack plan --fail-on none " + versions + " | tee -a plan.log");
+        String plan = statefulstack.run("plan --fail-on none " + versions);
         String commands = new Procedure(plan).commands();
         assertThat(commands).as(plan).isNotEmpty();
         stage(what, () -> END_OF_COMMAND.splitAsStream(commands).forEach(this::typeStep));
@@ -261,7 +263,7 @@ public final class Scenario implements AutoCloseable {
         eventually("all have caught up after: " + what, caughtUp);
         String result = writes == null ? "" : "; longest wait %.1f s".formatted(writes.longestWait());
         eventually("the doctor has no complaint after: " + what, this::askServers);
-        assertThat(type("statefulstack plan --live manifests.yaml")).as(what).isEqualTo("nothing changes\n");
+        assertThat(statefulstack.run("plan --live manifests.yaml")).as(what).isEqualTo("nothing changes\n");
         if (writes != null) {
             Set<Integer> lost = writes.lost();
             assertThat(mayLose || lost.isEmpty())
@@ -284,15 +286,17 @@ public final class Scenario implements AutoCloseable {
 
     /** Waits until the doctor names a cause. A regular expression. */
     public void awaitCause(String cause) {
-        eventually(
-                "the doctor says: " + cause,
-                () -> assertThat(run("statefulstack doctor -n production --ask-servers")
-                                .out())
-                        .containsPattern("  cause: .*" + cause));
+        expecting(".*" + cause);
+        String line = "  cause: .*" + cause;
+        eventually("the doctor says: " + cause, () -> {
+            rounds.look();
+            assertThat(rounds.lastReport()).containsPattern(line);
+        });
+        eventually("also when it asks the servers", () -> assertThat(run("statefulstack doctor -n production --ask-servers").out()).containsPattern(line));
     }
 
     private void askServers() {
-        String report = type("statefulstack doctor -n production --ask-servers --timeout=120 | tee -a asked.log");
+        String report = statefulstack.run("doctor -n production --ask-servers --timeout=120");
         assertThat(report).containsPattern("(?m)^asked: \\d+ questions in running pods; answers: [1-9]");
         assertThat(report.lines().filter(line -> line.startsWith("  asked: ")))
                 .as(report)
@@ -329,6 +333,7 @@ public final class Scenario implements AutoCloseable {
             writes.stop();
         }
         clients.forEach(Client::end);
+        statefulstack.end();
         // The kubelets delete them with the pods.
         run("cp -al ../node-?/logs/production_* .");
         type(Namespace.DELETE);

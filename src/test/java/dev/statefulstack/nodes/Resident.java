@@ -1,0 +1,42 @@
+package dev.statefulstack.nodes;
+
+import dev.statefulstack.Main;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/** The command {@code statefulstack} in one JVM that stays in the cluster's network: a new JVM costs more than what it is asked. */
+final class Resident {
+    private final Client client;
+
+    /** @param folder where it finds files */
+    Resident(RealNodes cluster, Path folder) throws IOException {
+        ProcessBuilder java = cluster.script("run", "bash", "-c", "cd \"$0\" && exec " + RealNodes.JAVA + Resident.class.getName(), folder.toString());
+        client = new Client(java.redirectError(folder.resolve("commands.log").toFile()).start());
+    }
+
+    /** What it prints. The exit code has to be 0. */
+    String run(String arguments) {
+        return client.ask(arguments).replace('\t', '\n');
+    }
+
+    void end() {
+        client.end();
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+            int exitCode = Main.run(out, System.err, line.split(" ", -1));
+            String printed = bytes.toString(StandardCharsets.UTF_8);
+            System.err.print("$ statefulstack " + line + "\n" + printed);
+            System.out.println((exitCode == 0 ? "ok " : "failed ") + printed.replace('\n', '\t'));
+        }
+    }
+}
