@@ -28,7 +28,7 @@ server apiserver cluster apiserver --etcd-servers=http://127.0.0.1:2379 --advert
 until kubectl get --raw=/readyz >/dev/null 2>&1; do sleep 1; done
 server controllers cluster controllers --kubeconfig=kubeconfig --leader-elect=false --use-service-account-credentials=false \
   --service-account-private-key-file=accounts.key --root-ca-file=ca.crt --flex-volume-plugin-dir="$folder/plugins" \
-  --node-monitor-grace-period=5m --kube-api-qps=200 --kube-api-burst=400
+  --kube-api-qps=200 --kube-api-burst=400
 server scheduler cluster scheduler --kubeconfig=kubeconfig --leader-elect=false
 # CoreDNS waits on an address that all pods are told; it is no pod, and answers for the cluster only.
 ip addr add 10.200.0.53/32 dev lo

@@ -36,3 +36,4 @@ mvn -q --batch-mode test -Dtest=ServerSettingsTest -Dsettings=accept
 rm -r target/settings
 
 python3 src/boot/settings/valkey.py
+python3 src/boot/settings/postgresql.py
