@@ -22,6 +22,7 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
+import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;

@@ -28,6 +28,7 @@ class ArchitectureTest {
             "yaml",
             "files",
             "resources",
+            "monitoring",
             "check",
             "manifest",
             "rules",
@@ -62,6 +63,10 @@ class ArchitectureTest {
     static final ArchRule resourcesUsePlanAndTree = room("resources", "resources", "plan", "tree");
 
     @ArchTest
+    static final ArchRule monitoringAddsToPlansAndKnowsNoSystem =
+            room("monitoring", "monitoring", "plan", "yaml", "tree");
+
+    @ArchTest
     static final ArchRule findingsKnowNoManifest = room("check", "check", "tree");
 
     @ArchTest
@@ -86,6 +91,7 @@ class ArchitectureTest {
     static final ArchRule stackUsesTheWholeLine = room(
             "stack",
             "stack",
+            "monitoring",
             "tree",
             "plan",
             "yaml",
@@ -179,7 +185,17 @@ class ArchitectureTest {
                 }
             })
             .should(new OnlyUse(Set.of(
-                    "stack", "plan", "rules", "manifest", "check", "change", "tree", "system", "custom", "adopt")))
+                    "stack",
+                    "plan",
+                    "rules",
+                    "manifest",
+                    "check",
+                    "change",
+                    "tree",
+                    "system",
+                    "custom",
+                    "adopt",
+                    "monitoring")))
             .allowEmptyShould(false);
 
     @ArchTest

@@ -1,5 +1,6 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Container;
@@ -41,8 +42,6 @@ final class CassandraPlanner {
     /** Gossip and data between nodes, with TLS or without; it opens before the pod joins and stays open. */
     static final Port INTRA = new Port("intra", 7000, Port.Role.PEER, "tcp");
 
-    private static final List<Port> PORTS = List.of(CQL, INTRA);
-
     private static final String OWN_ADDRESS = "POD_IP";
 
     /** What the image's configuration has as well, written out because it cannot change later. */
@@ -57,6 +56,8 @@ final class CassandraPlanner {
     private final Settings settings;
     private final Version version;
     private final Layout layout;
+    private final @Nullable JmxAgent agent;
+    private final List<Port> ports;
     private final String seeds;
 
     CassandraPlanner(Settings settings) {
@@ -64,6 +65,15 @@ final class CassandraPlanner {
         this.version =
                 Objects.requireNonNull(Objects.requireNonNull(image(settings)).version());
         this.layout = Layout.of(settings);
+        this.agent = settings.monitoring() == null
+                ? null
+                : new JmxAgent(
+                        settings.name(),
+                        JmxAgent.IMAGE,
+                        JmxAgent.JAR,
+                        JmxAgent.PORT,
+                        Template.load("cassandra/metrics.yaml").fill());
+        this.ports = agent == null ? List.of(CQL, INTRA) : List.of(CQL, INTRA, agent.port());
         this.seeds = seeds();
     }
 
@@ -84,24 +94,21 @@ final class CassandraPlanner {
                 groups.add(group(center, part, isInWaves(settings) ? groups.size() + 1 : 0));
             }
             members.add(new ServicePlan(
-                    Identity.headless(center.object()), ServicePlan.Kind.MEMBERS, center.role(), PORTS));
+                    Identity.headless(center.object()), ServicePlan.Kind.MEMBERS, center.role(), ports));
             clients.add(new ServicePlan(center.object(), ServicePlan.Kind.CLIENTS, center.role(), List.of(CQL)));
             // Any two nodes of a data centre hold common data, whatever their racks: one may go at a time.
-            guards.add(new Safeguards(center.object(), center.role(), PORTS, 1));
+            guards.add(new Safeguards(center.object(), center.role(), ports, 1));
         }
         members.addAll(clients);
+        ConfigData logging = new ConfigData(
+                logging(),
+                Collections.singletonMap(
+                        LOGBACK, Template.load("cassandra/" + LOGBACK).fill()));
         return settings.plan(
                 "cassandra",
                 version.toString(),
                 new Plan.Parts(
-                        groups,
-                        members,
-                        guards,
-                        List.of(new ConfigData(
-                                logging(),
-                                Collections.singletonMap(
-                                        LOGBACK,
-                                        Template.load("cassandra/" + LOGBACK).fill())))));
+                        groups, members, guards, agent == null ? List.of(logging) : List.of(logging, agent.config())));
     }
 
     /** The schedule of repairs, which works only in the file; null where there is none. Tried with 5.0.9. */
@@ -146,9 +153,9 @@ final class CassandraPlanner {
         return new Group(
                 Group.Kind.STATEFUL,
                 part.identity(),
-                PORTS,
+                ports,
                 container,
-                storage,
+                agent == null ? storage : agent.addTo(storage),
                 lifecycle(),
                 part.rack().zone(),
                 null,
@@ -250,6 +257,10 @@ final class CassandraPlanner {
         if (repairsItself()) {
             options.add(CassandraConfig.REPAIR_TABLES);
         }
+        if (agent != null) {
+            // nodetool does not get these options. Source: apache/cassandra bin/nodetool.
+            options.add(agent.flag());
+        }
         for (String option : settings.options().values(CassandraOptions.JVM_OPTION)) {
             options.add(option);
         }
@@ -265,7 +276,7 @@ final class CassandraPlanner {
 
     /** The stack's own seeds, then those of others. */
     private String seeds() {
-        String own = PeerExpression.of("{host}").forAll(layout.seeds(settings.dns()), PORTS, ",");
+        String own = PeerExpression.of("{host}").forAll(layout.seeds(settings.dns()), ports, ",");
         StringJoiner all = new StringJoiner(",").add(own);
         for (List<String> external : settings.options().values(CassandraOptions.EXTERNAL_SEEDS)) {
             for (String seed : external) {

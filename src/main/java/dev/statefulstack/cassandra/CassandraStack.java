@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Plan;
@@ -296,5 +297,10 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     @Override
     protected Plan plan(Settings settings) {
         return new CassandraPlanner(settings).plan();
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return CassandraSignals.ALL;
     }
 }

@@ -34,6 +34,10 @@ final class ElasticsearchChecks extends ChecksBase {
             "es-password-missing",
             "the cluster forms, but nobody can log in until elasticsearch-reset-password has run in a pod",
             "elastic/dockerfiles elasticsearch/bin/docker-entrypoint.sh");
+    private static final Rule EXPORTER_LOCKED_OUT = Rule.fatal(
+            "es-monitoring-without-password",
+            "the cluster tells its metrics only to a user",
+            "prometheus-community/elasticsearch_exporter README.md");
     private static final Rule PASSWORD_WITHOUT_TLS = Rule.error(
             "es-password-without-tls",
             "without security, nobody is asked for a password",
@@ -102,6 +106,15 @@ final class ElasticsearchChecks extends ChecksBase {
                             + " .insecure() where only trusted pods reach it");
         } else if (setting.value() instanceof ElasticsearchOptions.Tls tls) {
             objectName(setting, tls.secret());
+            if (password == null
+                    && settings.monitoring() != null
+                    && settings.options().setting(ElasticsearchOptions.MONITORING_PASSWORD) == null) {
+                add(
+                        EXPORTER_LOCKED_OUT,
+                        settings.monitoring(),
+                        "the exporter has no password",
+                        "call .password(secret, key) for a new cluster, or .monitoringPassword(secret, key)");
+            }
             if (password == null) {
                 add(
                         PASSWORD_MISSING,

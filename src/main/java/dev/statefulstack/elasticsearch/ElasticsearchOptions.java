@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ElasticsearchOptions {
     static final Option<Security> SECURITY = Option.of("tls");
     static final Option<Env.SecretKey> PASSWORD = Option.of("password");
+    static final Option<Env.SecretKey> MONITORING_PASSWORD = Option.of("monitoringPassword");
     static final Option<String> CLUSTER_NAME = Option.of("clusterName");
     static final Option<Integer> FOUNDING_REPLICAS = Option.of("foundingReplicas");
     static final Option<Boolean> FOUNDED = Option.of("founded");

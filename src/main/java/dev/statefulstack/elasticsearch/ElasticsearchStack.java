@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Env;
@@ -101,6 +102,18 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
         return record(
                 ElasticsearchOptions.PASSWORD,
                 Env.SecretKey.of(secret, key, "the first password of the user elastic"),
+                secret,
+                key);
+    }
+
+    /**
+     * Lets the exporter of {@code .monitoring} log in as the built-in {@code remote_monitoring_user}. You set its password in the
+     * cluster, and put it into this Secret. Default: it logs in as {@code elastic}, with {@link #password}.
+     */
+    public ElasticsearchStack monitoringPassword(String secret, String key) {
+        return record(
+                ElasticsearchOptions.MONITORING_PASSWORD,
+                Env.SecretKey.of(secret, key, "the password of remote_monitoring_user"),
                 secret,
                 key);
     }
@@ -338,5 +351,10 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     @Override
     protected Plan plan(Settings settings) {
         return new ElasticsearchPlanner(settings).plan();
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return ElasticsearchSignals.of(settings);
     }
 }

@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Peers;
@@ -163,5 +164,10 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                 .startup(Probe.http("etcd-metrics", "/readyz").failures(90))
                 .readiness(Probe.http("etcd-metrics", "/readyz"))
                 .liveness(Probe.http("etcd-metrics", "/livez").failures(6));
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return EtcdSignals.ALL;
     }
 }

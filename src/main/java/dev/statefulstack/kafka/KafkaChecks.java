@@ -2,6 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -406,6 +407,8 @@ final class KafkaChecks extends ChecksBase {
         Setting<KafkaMetrics> metrics = settings.options().setting(KafkaOptions.METRICS);
         if (metrics != null && metrics.value() != null) {
             port(metrics, metrics.value().port().number(), seen);
+        } else if (settings.monitoring() != null) {
+            port(settings.monitoring(), JmxAgent.PORT.number(), seen);
         }
     }
 

@@ -4,6 +4,7 @@ import static dev.statefulstack.kafka.ExternalAccess.quote;
 import static dev.statefulstack.kafka.ExternalAccess.textOf;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Port;
 import java.util.Collections;
 import java.util.Map;
@@ -27,7 +28,7 @@ public final class KafkaMetrics {
     static final String PORT = "metrics";
 
     /** The port that Strimzi has for the same. Source: Prometheus wiki, default port allocations. */
-    private static final int DEFAULT_PORT = 9404;
+    private static final int DEFAULT_PORT = JmxAgent.PORT.number();
 
     private final @Nullable String image;
     private final String agent;

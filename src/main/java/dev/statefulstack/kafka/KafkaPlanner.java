@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Container;
@@ -63,7 +64,7 @@ final class KafkaPlanner {
     private final KafkaImage image;
     private final @Nullable External external;
     private final List<Listener> listeners;
-    private final @Nullable MetricsAgent metrics;
+    private final @Nullable JmxAgent metrics;
     private final NodeFiles files;
 
     KafkaPlanner(Settings settings) {
@@ -72,8 +73,8 @@ final class KafkaPlanner {
         this.files = new NodeFiles(settings, image);
         this.external = External.of(settings);
         this.listeners = Listener.all(settings);
-        KafkaMetrics wanted = settings.options().find(KafkaOptions.METRICS);
-        this.metrics = wanted == null ? null : new MetricsAgent(settings, wanted);
+        boolean isMeasured = settings.options().find(KafkaOptions.METRICS) != null || settings.monitoring() != null;
+this.metrics = isMeasured ? MetricsAgent.of(settings) : null;
     }
 
     /** The contract that the user named, else the one that the name shows; null where there is neither. */
@@ -150,12 +151,7 @@ final class KafkaPlanner {
             }
             accesses.add(new ServicePlan(
                     identity.headless(), ServicePlan.Kind.MEMBERS, identity.role(), inside(nodes.ports())));
-            guards.add(new Safeguards(
-                    identity.group(),
-                    identity.role(),
-                    nodes.ports(),
-                    1,
-                    metrics == null ? List.of() : metrics.scrapers()));
+            guards.add(new Safeguards(identity.group(), identity.role(), nodes.ports(), 1));
         }
         accesses.add(new ServicePlan(
                 settings.name(),
@@ -174,7 +170,7 @@ final class KafkaPlanner {
                         guards,
                         configs(serving),
                         tasks(brokers),
-                        metrics == null ? List.of() : metrics.monitors(),
+                        metrics == null ? List.of() : MetricsAgent.monitors(settings),
                         certificates()));
     }
 

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Env;
@@ -511,5 +512,10 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     @Override
     protected Plan plan(Settings settings) {
         return new KafkaPlanner(settings).plan();
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return KafkaSignals.ALL;
     }
 }

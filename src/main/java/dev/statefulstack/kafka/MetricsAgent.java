@@ -1,77 +1,48 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The agent in the server: its jar, its configuration, and the flag that loads it.
+ * The agent in the server.
  *
  * <p>It is loaded through {@code EXTRA_ARGS}: what stands in {@code KAFKA_OPTS} reaches every tool that is run in the
  * container, and each would open the agent's port again: address already in use. Source: bitnami/charts issues 1522 and
  * 24709.
  */
-record MetricsAgent(Settings settings, KafkaMetrics metrics) {
-    /** Outside of the directories of all images. */
-    private static final String JAR_DIRECTORY = "/opt/statefulstack/metrics";
+final class MetricsAgent {
+    private MetricsAgent() {}
 
-    private static final String RULES_DIRECTORY = "/etc/statefulstack/metrics";
-
-    private static final String RULES_FILE = "metrics.yaml";
-
-    Port port() {
-        return metrics.port();
-    }
-
-    /** From where the port may be reached; empty for everywhere. */
-    List<String> scrapers() {
-        return List.copyOf(metrics.scrapers());
-    }
-
-    /** The flag of the server's JVM that loads the agent. */
-    String flag() {
-        return "-javaagent:" + jar() + "=" + metrics.port().number() + ":" + RULES_DIRECTORY + "/" + RULES_FILE;
-    }
-
-    private String jar() {
-        String file = metrics.agent();
-        return metrics.image() == null ? file : JAR_DIRECTORY + file.substring(file.lastIndexOf('/'));
-    }
-
-    /** A directory, which the kubelet keeps up to date, and the agent looks at before each answer. */
-    List<Storage.Files> files() {
-        return List.of(new Storage.Files(
-                "metrics", RULES_DIRECTORY, Storage.Files.Source.CONFIG_MAP, configMap(settings.name())));
-    }
-
-    List<Storage.Copy> copies() {
-        return metrics.image() == null
-                ? List.of()
-                : List.of(new Storage.Copy("metrics-agent", JAR_DIRECTORY, "64Mi", metrics.image(), metrics.agent()));
-    }
-
-    ConfigData config() {
-        Map<String, String> files = new TreeMap<>();
+    /** That of {@code .metrics}, else the one that {@code .monitoring} brings. */
+ static JmxAgent of(Settings settings) {
+        KafkaMetrics metrics = settings.options().find(KafkaOptions.METRICS);
+        if (metrics == null) {
+            
+            metrics = KafkaMetrics.agent(JmxAgent.IMAGE, JmxAgent.JAR);
+        }
         String rules = metrics.rules();
-        files.put(
-                RULES_FILE, rules == null ? Template.load("kafka/metrics.yaml").fill() : rules);
-        return new ConfigData(configMap(settings.name()), files);
+        return new JmxAgent(
+                settings.name(),
+                metrics.image(),
+                metrics.agent(),
+                metrics.port(),
+                rules == null ? Template.load("kafka/metrics.yaml").fill() : rules);
     }
 
-    List<Monitor> monitors() {
-        Map<String, String> labels = metrics.monitorLabels();
-        return labels == null
+    /** What {@code .metrics} says of Prometheus. */
+    static List<Monitor> monitors(Settings settings) {
+        KafkaMetrics metrics = settings.options().find(KafkaOptions.METRICS);
+        return metrics == null
                 ? List.of()
-                : List.of(new Monitor(settings.name(), metrics.port().name(), labels));
-    }
-
-    static String configMap(String stack) {
-        return stack + "-metrics";
+                : List.of(new Monitor(
+                        List.of(new Monitor.Endpoint(metrics.port().name(), null)),
+                        List.of(),
+                        List.copyOf(metrics.scrapers()),
+                        metrics.monitorLabels(),
+                        List.of()));
     }
 }

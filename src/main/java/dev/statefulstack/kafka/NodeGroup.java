@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Resources;
@@ -13,7 +14,7 @@ record NodeGroup(
         Kind kind,
         Identity identity,
         List<Listener> listeners,
-        @Nullable MetricsAgent metrics,
+        @Nullable JmxAgent metrics,
         Resources resources,
         Storage.Claim data) {
     /** The value of {@code process.roles}, and what follows from it. */
@@ -77,10 +78,7 @@ record NodeGroup(
                 }
             }
         }
-        if (metrics == null) {
-            return new Storage(List.of(data), image.contract().scratch(), files);
-        }
-        files.addAll(metrics.files());
-        return new Storage(List.of(data), image.contract().scratch(), files, metrics.copies());
+        Storage storage = new Storage(List.of(data), image.contract().scratch(), files);
+        return metrics == null ? storage : metrics.addTo(storage);
     }
 }

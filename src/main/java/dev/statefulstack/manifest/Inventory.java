@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class Inventory {
     private final List<Document> documents = new ArrayList<>();
 
+    private final List<Document> forPrometheus = new ArrayList<>();
+
     /** Namespaces in which something stands that may make pods which nobody sees here. */
     private final Set<String> withCustomResources = new HashSet<>();
 
@@ -52,13 +54,30 @@ public final class Inventory {
             facts.addAll(system.facts());
         }
         for (Document document : documents) {
+            boolean onlyWatches = isForPrometheus(document);
+            if (onlyWatches) {
+                forPrometheus.add(document);
+            }
             if (!document.isFromFile() || isBuiltIn(Nodes.text(document.root(), "apiVersion"))) {
                 this.documents.add(document);
-            } else {
+            } else if (!onlyWatches) {
                 withCustomResources.add(document.namespace());
             }
         }
         workloads = Workload.in(this.documents);
+    }
+
+    private static boolean isForPrometheus(Document document) {
+        return switch (document.kind()) {
+            case "ServiceMonitor", "PodMonitor", "PrometheusRule" ->
+                Nodes.text(document.root(), "apiVersion").startsWith("monitoring.coreos.com/");
+            default -> false;
+        };
+    }
+
+    /** Monitors and rules for the operator of Prometheus. They make no pods. */
+    public List<Document> forPrometheus() {
+        return forPrometheus;
     }
 
     /** Whether the API is one of Kubernetes' own; others may call anything a Service. */

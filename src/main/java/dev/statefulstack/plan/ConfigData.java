@@ -5,8 +5,17 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Texts by key that pods read as files or variables: what becomes one ConfigMap. */
-public record ConfigData(String name, Map<String, String> data) {
+/**
+ * Texts by key that pods read as files or variables: what becomes one ConfigMap.
+ *
+ * @param labels by which others find it, besides those of the stack
+ */
+public record ConfigData(String name, Map<String, String> data, Map<String, String> labels) {
+    /** One that pods find by its name. */
+    public ConfigData(String name, Map<String, String> data) {
+        this(name, data, Collections.emptyMap());
+    }
+
     public ConfigData {
         data = Collections.unmodifiableMap(new TreeMap<>(data));
     }

@@ -22,9 +22,12 @@ public final class DnsRecords {
         for (ServicePlan access : plan.parts().accesses()) {
             switch (access.kind()) {
                 case MEMBERS -> records.addMembers(access);
-                case BACKENDS -> records.addBackends(access);
+                case BACKENDS -> records.addBackends(access, plan.members(access.role()));
                 case CLIENTS, OUTSIDE -> records.addClients(access);
             }
+        }
+        for (Exporter exporter : plan.exporters()) {
+            records.addBackends(exporter.access(plan.labels().stack()), 1);
         }
         return List.copyOf(records.records);
     }
@@ -52,8 +55,7 @@ public final class DnsRecords {
     }
 
     /** Pods without an identity have no names of their own; an endpoint is called by its address. */
-    private void addBackends(ServicePlan access) {
-        int pods = plan.members(access.role());
+    private void addBackends(ServicePlan access, int pods) {
         serviceNames(access, List.of(pods + " pods that are ready"));
         List<String> targets = new ArrayList<>();
         for (int i = 0; i < pods; i++) {

@@ -53,6 +53,48 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         return parts.groups();
     }
 
+    /** The pods that Prometheus asks in place of members. */
+    public List<Exporter> exporters() {
+        List<Exporter> exporters = new ArrayList<>();
+        for (Monitor monitor : parts.monitors()) {
+            exporters.addAll(monitor.exporters());
+        }
+        return exporters;
+    }
+
+    /** Those of the ports at which metrics are read. */
+    public List<Port> measured(List<Port> ports) {
+        List<Port> measured = new ArrayList<>();
+        for (Port port : ports) {
+            boolean isRead = port.role() == Port.Role.METRICS;
+            for (Monitor monitor : parts.monitors()) {
+                isRead |= monitor.reads(port);
+            }
+            if (isRead) {
+                measured.add(port);
+            }
+        }
+        return measured;
+    }
+
+    /** Whether the members have a disruption budget. One over a single member either blocks every drain for ever or protects nothing. */
+    public boolean hasBudget(Safeguards guard) {
+        return protection.budgets() && members(guard.role()) > 1;
+    }
+
+    /** The same plan with this monitor in place of others, and with more ConfigMaps, which restart no pod. */
+    public Plan withMonitor(Monitor monitor, List<ConfigData> configs) {
+        Parts with = new Parts(
+                parts.groups(),
+                parts.accesses(),
+                parts.guards(),
+                joined(parts.configs(), configs),
+                parts.tasks(),
+                List.of(monitor),
+                parts.certificates());
+        return new Plan(site, labels, placement, protection, with);
+    }
+
     /** How many members the role covers. */
     public int members(Role role) {
         int members = 0;

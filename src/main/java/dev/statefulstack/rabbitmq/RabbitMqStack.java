@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ClientNeeds;
@@ -298,5 +299,10 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     private static String stop(Settings settings) {
         String wait = "rabbitmq-upgrade await_online_quorum_plus_one -t " + PATIENCE + "; ";
         return (settings.replicas() > 1 ? wait : "") + "rabbitmq-upgrade drain || true";
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return RabbitMqSignals.ALL;
     }
 }

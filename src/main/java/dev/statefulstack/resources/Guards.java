@@ -1,7 +1,9 @@
 package dev.statefulstack.resources;
 
 import dev.statefulstack.plan.Client;
+import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Role;
@@ -11,6 +13,7 @@ import dev.statefulstack.plan.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
@@ -34,8 +37,7 @@ final class Guards {
     }
 
     void addTo(List<HasMetadata> resources, Safeguards guard) {
-        // A budget over a single member either blocks every drain for ever or protects nothing.
-        if (plan.protection().budgets() && plan.members(guard.role()) > 1) {
+        if (plan.hasBudget(guard)) {
             resources.add(budget(guard));
         }
         if (plan.protection().networkPolicies()) {
@@ -58,9 +60,6 @@ final class Guards {
      * there takes the members' names away from them.
      */
     private NetworkPolicy networkPolicy(Safeguards guard) {
-        NetworkPolicySpec spec = new NetworkPolicySpec();
-        spec.setPodSelector(factory.selector(guard.role()));
-        spec.setPolicyTypes(new ArrayList<>(List.of("Ingress")));
         List<NetworkPolicyIngressRule> rules = new ArrayList<>();
         List<Port> open = new ArrayList<>(Port.withRole(guard.ports(), Port.Role.CLIENT));
         List<Port> known = new ArrayList<>();
@@ -78,15 +77,9 @@ final class Guards {
             clients.setFrom(clients());
             rules.add(clients);
         }
-        List<Port> measured = Port.withRole(guard.ports(), Port.Role.METRICS);
+        List<Port> measured = plan.measured(guard.ports());
         if (!measured.isEmpty()) {
-            NetworkPolicyIngressRule scrapes = rule(measured);
-            List<NetworkPolicyPeer> scrapers = new ArrayList<>();
-            for (String namespace : guard.scrapers()) {
-                scrapers.add(namespace(namespace));
-            }
-            scrapes.setFrom(scrapers);
-            rules.add(scrapes);
+            rules.add(scrapes(measured));
         }
         List<Port> internal = Port.withRole(guard.ports(), Port.Role.PEER);
         if (!internal.isEmpty()) {
@@ -94,19 +87,49 @@ final class Guards {
             peers.setFrom(new ArrayList<>(List.of(pods(factory.selector(Role.ALL)))));
             rules.add(peers);
         }
-        for (Task task : plan.parts().tasks()) {
+        List<Task> others = new ArrayList<>(plan.parts().tasks());
+        for (Exporter exporter : plan.exporters()) {
+            others.add(exporter.pod());
+        }
+        for (Task task : others) {
             List<Port> reached = new ArrayList<>(guard.ports());
             reached.retainAll(task.reaches());
             if (!reached.isEmpty()) {
                 NetworkPolicyIngressRule tasks = rule(reached);
-                tasks.setFrom(new ArrayList<>(List.of(pods(new LabelSelector(
-                        new ArrayList<>(), new LinkedHashMap<>(plan.labels().selector(task)))))));
+                tasks.setFrom(new ArrayList<>(List.of(pods(factory.selector(task)))));
                 rules.add(tasks);
             }
         }
+        return policy(factory.metadata(guard.name(), guard.role()), factory.selector(guard.role()), rules);
+    }
+
+    /** Only Prometheus reaches an exporter. */
+    NetworkPolicy networkPolicy(String name, Exporter exporter) {
+        return policy(
+                factory.metadata(name, Role.ALL),
+                factory.selector(exporter.pod()),
+                new ArrayList<>(List.of(scrapes(List.of(exporter.port())))));
+    }
+
+    private NetworkPolicyIngressRule scrapes(List<Port> ports) {
+        List<NetworkPolicyPeer> scrapers = new ArrayList<>();
+        for (Monitor monitor : plan.parts().monitors()) {
+            for (String namespace : monitor.scrapers()) {
+                scrapers.add(namespace(namespace));
+            }
+        }
+        NetworkPolicyIngressRule scrapes = rule(ports);
+        scrapes.setFrom(scrapers);
+        return scrapes;
+    }
+
+    private static NetworkPolicy policy(ObjectMeta metadata, LabelSelector pods, List<NetworkPolicyIngressRule> rules) {
+        NetworkPolicySpec spec = new NetworkPolicySpec();
+        spec.setPodSelector(pods);
+        spec.setPolicyTypes(new ArrayList<>(List.of("Ingress")));
         spec.setIngress(rules);
         NetworkPolicy policy = new NetworkPolicy();
-        policy.setMetadata(factory.metadata(guard.name(), guard.role()));
+        policy.setMetadata(metadata);
         policy.setSpec(spec);
         return policy;
     }

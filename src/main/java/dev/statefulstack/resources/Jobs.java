@@ -32,12 +32,8 @@ final class Jobs {
     }
 
     HasMetadata build(Task task) {
-        ObjectMeta podMetadata = new ObjectMeta();
-        podMetadata.setLabels(new LinkedHashMap<>(plan.labels().all(task)));
-        podMetadata.setAnnotations(new LinkedHashMap<>(plan.labels().taskAnnotations()));
-        PodTemplateSpec template = new PodTemplateSpec();
-        template.setMetadata(podMetadata);
-        template.setSpec(pods.spec(task));
+        PodTemplateSpec template = pods.template(task);
+        template.getSpec().setRestartPolicy("OnFailure");
         JobSpec spec = new JobSpec();
         spec.setBackoffLimit(RETRIES);
         spec.setTemplate(template);

@@ -1,18 +1,23 @@
 package dev.statefulstack.resources;
 
+import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.ServicePlan;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The ServiceMonitor of each monitor, as plain values: its kind belongs to the operator of Prometheus, not to
+ * The objects of a monitor. ServiceMonitor and PrometheusRule are plain values: their kinds belong to the operator of Prometheus, not to
  * Kubernetes. Source: prometheus-operator, monitoring.coreos.com/v1.
  */
 final class Monitors {
@@ -24,22 +29,58 @@ final class Monitors {
         this.plan = plan;
     }
 
-    GenericKubernetesResource build(Monitor monitor) {
-        ObjectMeta metadata = factory.metadata(monitor.name(), Role.ALL);
-        metadata.getLabels().putAll(monitor.labels());
+    void addTo(List<HasMetadata> resources, Monitor monitor) {
+        for (Exporter exporter : monitor.exporters()) {
+            addTo(resources, exporter);
+        }
+        Map<String, String> labels = monitor.labels();
+        if (labels != null && !monitor.endpoints().isEmpty()) {
+            resources.add(ofOperator("ServiceMonitor", labels, scrapes(monitor)));
+        }
+        if (labels != null && !monitor.ruleGroups().isEmpty()) {
+            Map<String, Object> spec = new LinkedHashMap<>();
+            spec.put("groups", new ArrayList<>(monitor.ruleGroups()));
+            resources.add(ofOperator("PrometheusRule", labels, spec));
+        }
+    }
+
+    private void addTo(List<HasMetadata> resources, Exporter exporter) {
+        ServicePlan access = exporter.access(plan.labels().stack());
+        Service service = new Services(factory, plan).build(access);
+        service.getSpec().setSelector(factory.selector(exporter.pod()).getMatchLabels());
+        resources.add(service);
+
+        DeploymentSpec spec = new DeploymentSpec();
+        spec.setReplicas(1);
+        spec.setSelector(factory.selector(exporter.pod()));
+        spec.setTemplate(new Pods(factory, plan).template(exporter));
+        Deployment deployment = new Deployment();
+        deployment.setMetadata(factory.metadata(access.name(), Role.ALL));
+        deployment.setSpec(spec);
+        resources.add(deployment);
+
+        if (plan.protection().networkPolicies()) {
+            resources.add(new Guards(factory, plan).networkPolicy(access.name(), exporter));
+        }
+    }
+
+    private Map<String, Object> scrapes(Monitor monitor) {
         Map<String, Object> spec = new LinkedHashMap<>();
         // Otherwise the job would be called like the Service, and another one for each group of members.
         spec.put("jobLabel", Labels.INSTANCE);
         spec.put("selector", selector());
-        Map<String, Object> endpoint = new LinkedHashMap<>();
-        endpoint.put("port", monitor.port());
-        spec.put("endpoints", new ArrayList<>(List.of(endpoint)));
-        GenericKubernetesResource resource = new GenericKubernetesResource();
-        resource.setApiVersion("monitoring.coreos.com/v1");
-        resource.setKind("ServiceMonitor");
-        resource.setMetadata(metadata);
-        resource.setAdditionalProperty("spec", spec);
-        return resource;
+        List<Object> endpoints = new ArrayList<>();
+        for (Monitor.Endpoint wanted : monitor.endpoints()) {
+            Map<String, Object> endpoint = new LinkedHashMap<>();
+            endpoint.put("port", wanted.port());
+            if (wanted.target() != null) {
+                endpoint.put("path", Monitor.Endpoint.PROBE);
+                endpoint.put("params", wanted.parameters());
+            }
+            endpoints.add(endpoint);
+        }
+        spec.put("endpoints", endpoints);
+        return spec;
     }
 
     /** Each member stands behind one Service that is labelled so; through others it would be counted twice. */
@@ -49,5 +90,15 @@ final class Monitors {
         Map<String, Object> selector = new LinkedHashMap<>();
         selector.put("matchLabels", labels);
         return selector;
+    }
+
+    private GenericKubernetesResource ofOperator(String kind, Map<String, String> labels, Map<String, Object> spec) {
+        GenericKubernetesResource resource = new GenericKubernetesResource();
+        resource.setApiVersion("monitoring.coreos.com/v1");
+        resource.setKind(kind);
+        resource.setMetadata(factory.metadata(plan.labels().stack(), Role.ALL));
+        resource.getMetadata().getLabels().putAll(labels);
+        resource.setAdditionalProperty("spec", spec);
+        return resource;
     }
 }

@@ -2,11 +2,13 @@ package dev.statefulstack.resources;
 
 import dev.statefulstack.plan.Container;
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Resources;
 import dev.statefulstack.plan.Role;
@@ -23,8 +25,10 @@ import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectFieldSelector;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SeccompProfile;
@@ -68,12 +72,25 @@ final class Pods {
         return pod;
     }
 
-    /** The pod of a task: on the same nodes, and again until it has succeeded. */
-    PodSpec spec(Task task) {
+    /** The pod of a task, on the same nodes as the members. */
+    PodTemplateSpec template(Task task) {
+        ObjectMeta metadata = new ObjectMeta();
+        metadata.setLabels(new LinkedHashMap<>(plan.labels().all(task)));
+        metadata.setAnnotations(new LinkedHashMap<>(plan.labels().taskAnnotations()));
         PodSpec pod = spec(task.container(), task.storage(), null);
-        pod.setRestartPolicy("OnFailure");
         pod.setContainers(new ArrayList<>(List.of(container(task.container(), task.storage()))));
-        return pod;
+        return new PodTemplateSpec(metadata, pod);
+    }
+
+    /** It is ready whatever the members say: that they say nothing is a metric too. */
+    PodTemplateSpec template(Exporter exporter) {
+        PodTemplateSpec template = template(exporter.pod());
+        List<Port> ports = List.of(exporter.port());
+        io.fabric8.kubernetes.api.model.Container container =
+                template.getSpec().getContainers().get(0);
+        container.setPorts(ports(ports));
+        container.setReadinessProbe(Probes.of(Probe.tcp(exporter.port().name()), ports));
+        return template;
     }
 
     private PodSpec spec(Container container, Storage storage, @Nullable String zone) {

@@ -66,7 +66,7 @@ public final class ResourceFactory {
             guards.addTo(resources, guard);
         }
         for (Monitor monitor : plan.parts().monitors()) {
-            resources.add(new Monitors(this, plan).build(monitor));
+            new Monitors(this, plan).addTo(resources, monitor);
         }
         return resources;
     }
@@ -74,6 +74,7 @@ public final class ResourceFactory {
     private ConfigMap configMap(ConfigData config) {
         ConfigMap map = new ConfigMap();
         map.setMetadata(metadata(config.name(), Role.ALL));
+        map.getMetadata().getLabels().putAll(config.labels());
         map.setData(new LinkedHashMap<>(config.data()));
         return map;
     }
@@ -90,5 +91,10 @@ public final class ResourceFactory {
     LabelSelector selector(Role role) {
         return new LabelSelector(
                 new ArrayList<>(), new LinkedHashMap<>(plan.labels().selector(role)));
+    }
+
+    LabelSelector selector(Task task) {
+        return new LabelSelector(
+                new ArrayList<>(), new LinkedHashMap<>(plan.labels().selector(task)));
     }
 }

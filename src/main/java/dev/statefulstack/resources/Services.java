@@ -48,7 +48,7 @@ final class Services {
         spec.setPorts(ports);
         Service service = new Service();
         service.setMetadata(factory.metadata(access.name(), access.role()));
-        if (!Port.withRole(access.ports(), Port.Role.METRICS).isEmpty()) {
+        if (!plan.measured(access.ports()).isEmpty()) {
             service.getMetadata().getLabels().put(Labels.SCRAPE, "true");
         }
         service.setSpec(spec);

@@ -43,6 +43,7 @@ public final class Checks {
                 new SeparateData(),
                 new DataPlaces(),
                 new PolicyRules(),
+                new MonitorRules(),
                 new Autoscaling(),
                 new Scheduling(),
                 new Security(),

@@ -8,7 +8,6 @@ import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Whether the parts of a pod template fit together. Below Kubernetes 1.34 the API server does not look. */
@@ -29,7 +28,7 @@ final class PodTemplates implements Check {
     @Override
     public void check(Inventory all) {
         for (Workload workload : all.workloads()) {
-            String unmet = unmet(workload);
+            String unmet = Selectors.unmet(workload.document(), workload.podLabels());
             // Older versions of the API fill the selector in from the labels.
             if (!unmet.isEmpty()
                     && List.of("apps/v1", "batch/v1")
@@ -43,32 +42,6 @@ final class PodTemplates implements Check {
             mounts(workload);
             containers(workload);
         }
-    }
-
-    /** What the selector requires and the pods don't have; empty where all is well. An empty selector is another finding. */
-    private static String unmet(Workload workload) {
-        Map<String, String> labels = workload.podLabels();
-        for (MapNode wanted : Nodes.maps(workload.document().root(), "spec", "selector", "matchExpressions")) {
-            String key = Nodes.text(wanted, "key");
-            String operator = Nodes.text(wanted, "operator");
-            List<String> values =
-                    Nodes.items(wanted, "values").stream().map(Nodes::text).toList();
-            String label = labels.get(key);
-            boolean listed = label != null && values.contains(label);
-            boolean holds = switch (operator) {
-                case "In" -> listed;
-                case "NotIn" -> !listed;
-                case "Exists" -> label != null;
-                case "DoesNotExist" -> label == null;
-                default -> true;
-            };
-            if (!holds) {
-                return key + " " + operator + (values.isEmpty() ? "" : " " + values);
-            }
-        }
-        return labels.entrySet().containsAll(workload.selector().entrySet())
-                ? ""
-                : workload.selector().toString();
     }
 
     private static void mounts(Workload workload) {

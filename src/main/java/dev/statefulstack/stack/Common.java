@@ -6,9 +6,12 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Placement;
+import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
+import dev.statefulstack.plan.Watcher;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,10 @@ final class Common {
     static final Option<Client> CLIENTS = Option.of("clientsFrom");
     static final Option<BitnamiRelease> RELEASE = Option.of("takesOver");
     static final Option<Issuer> ISSUER = Option.of("certificateFrom");
+
+    /** Empty where a stack wants none, whatever its environment says. */
+    static final Option<Optional<Watcher>> MONITORING = Option.of("monitoring");
+
     static final Option<Edit<?>> EDIT = Option.of("edit");
     static final Option<KeyValue> ALLOW = Option.of("allow");
 
@@ -68,6 +75,13 @@ final class Common {
     record Edit<T extends HasMetadata>(Class<T> type, String name, Consumer<? super T> change) {}
 
     private Common() {}
+
+    /** The value of {@link #MONITORING}. */
+    @SuppressWarnings("NullableOptional") // null stands for a null argument, as in all options
+    static @Nullable Optional<Watcher> monitoring(@Nullable Prometheus prometheus) {
+        Watcher watcher = Watcher.of(prometheus);
+        return watcher == null ? null : Optional.of(watcher);
+    }
 
     static boolean isJoined(Option<?> option) {
         return JOINED.contains(option);

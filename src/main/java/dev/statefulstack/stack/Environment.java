@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -166,6 +167,11 @@ public final class Environment {
     /** Leaves users and groups out of all pods: OpenShift gives each namespace its own, and refuses others. */
     public Environment openShift() {
         return with(shared.set(Common.OPEN_SHIFT, true, CallSite.ofUser()));
+    }
+
+    /** Adds metrics, alerts and a dashboard to every stack. */
+    public Environment monitoring(Prometheus prometheus) {
+        return with(shared.set(Common.MONITORING, Common.monitoring(prometheus), CallSite.ofUser(), prometheus));
     }
 
     private <T> Environment put(Option<T> option, @Nullable T value, @Nullable Object... arguments) {

@@ -13,6 +13,7 @@ import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.SecretKeys;
 import dev.statefulstack.plan.Toleration;
+import dev.statefulstack.plan.Watcher;
 import dev.statefulstack.rules.AmountRules;
 import dev.statefulstack.rules.EnvRules;
 import dev.statefulstack.rules.NameRules;
@@ -54,6 +55,8 @@ final class OptionChecks extends ChecksBase {
             "kubernetes/enhancements KEP-4017");
     private static final Rule LABEL =
             Rule.fatal("label-illegal", "the API server refuses it", "apimachinery pkg/util/validation/validation.go");
+    private static final Rule ALERT_LABEL =
+            Rule.fatal("alert-label-illegal", "Prometheus 2 refuses all rules of the stack", "promtool 2.42, tried");
     private static final Rule LABEL_COMPUTED = Rule.fatal(
             "label-computed",
             "selectors and tools depend on this label, and a StatefulSet's selector cannot change",
@@ -88,6 +91,7 @@ final class OptionChecks extends ChecksBase {
         checks.missed();
         checks.labels();
         checks.placement();
+        checks.monitoring();
     }
 
     private void arguments() {
@@ -330,14 +334,7 @@ final class OptionChecks extends ChecksBase {
 
     private void labels() {
         for (Setting<KeyValue> label : options.given(Common.LABEL)) {
-            KeyValue value = label.get();
-            if (label(label, value) && Labels.isComputed(value.key())) {
-                add(
-                        LABEL_COMPUTED,
-                        label,
-                        value.key() + " is computed from the stack's name and system",
-                        "use another key, such as one with your own prefix");
-            }
+            ownLabel(label, label.get());
         }
         for (Setting<KeyValue> selector : options.given(Common.NODE_SELECTOR)) {
             label(selector, selector.get());
@@ -348,6 +345,41 @@ final class OptionChecks extends ChecksBase {
                 key(annotation, value.key(), Names.isAnnotationKey(value.key()));
             }
         }
+    }
+
+    private void ownLabel(Setting<?> setting, KeyValue label) {
+        if (label(setting, label) && Labels.isComputed(label.key())) {
+            add(
+                    LABEL_COMPUTED,
+                    setting,
+                    label.key() + " is computed from the stack's name and system",
+                    "use another key, such as one with your own prefix");
+        }
+    }
+
+    private void monitoring() {
+        Setting<?> said = settings.monitoring();
+        Watcher watcher = settings.watcher();
+        if (said == null || watcher == null) {
+            return;
+        }
+        watcher.labels().forEach((key, value) -> ownLabel(said, new KeyValue(key, value)));
+        for (String namespace : watcher.namespaces()) {
+            if (!Names.isLabel(namespace)) {
+                add(NameRules.ILLEGAL, said, "'" + namespace + "' is not a valid namespace", LABEL_GRAMMAR);
+            }
+        }
+        watcher.alertLabels().forEach((name, value) -> {
+            if (!name.matches("[a-zA-Z][a-zA-Z0-9_]*")) {
+                add(
+                        ALERT_LABEL,
+                        said,
+                        "'" + name + "' is not a valid label of an alert",
+                        "use letters, digits and '_', beginning with a letter");
+            } else if (!Names.isUnicode(value)) {
+                add(TEXT, said, "a text holds half of a surrogate pair", "remove the broken character");
+            }
+        });
     }
 
     private boolean label(Setting<?> setting, KeyValue entry) {

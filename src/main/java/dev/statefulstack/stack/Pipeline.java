@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.plan.Watcher;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
@@ -53,6 +54,10 @@ record Pipeline(
             return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of());
         }
         Plan plan = ExtraEnv.addTo(stack.plan(settings), settings, report);
+        Watcher watcher = settings.watcher();
+if (watcher != null) {
+plan = Monitored.plan(stack, plan, watcher, settings, report);
+}
         ReleaseChecks.check(stack, settings, plan, report);
         IssuerChecks.check(settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);

@@ -22,10 +22,12 @@ import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.TargetCluster;
+import dev.statefulstack.plan.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -192,6 +194,17 @@ public final class Settings {
         return about == null
                 ? new Finding(rule, name(), what, fix, options.made().toString())
                 : about.finding(rule, name(), what, fix);
+    }
+
+    /** The call that asks for monitoring; null where the stack has none. */
+    public @Nullable Setting<?> monitoring() {
+        return watcher() == null ? null : options.setting(Common.MONITORING);
+    }
+
+    @Nullable
+    Watcher watcher() {
+        Optional<Watcher> said = options.find(Common.MONITORING);
+        return said == null ? null : said.orElse(null);
     }
 
     /** Whether the ports of members are guarded. */

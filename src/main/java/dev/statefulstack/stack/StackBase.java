@@ -6,6 +6,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Client;
 import dev.statefulstack.plan.ClientNeeds;
@@ -18,9 +19,11 @@ import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +100,11 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     /** What clients need at one of their ports besides the address. Default: nothing that is known. */
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         return ClientNeeds.UNKNOWN;
+    }
+
+    /** The system's own alerts and panels; asked only where the stack is monitored. Default: none. */
+    protected Signals signals(Settings settings) {
+        return Signals.NONE;
     }
 
     /** Whether members have names that they keep, which may not be as long as those of others. */
@@ -348,6 +356,20 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      */
     public S clientsFrom(AnyStack stack) {
         return put(Common.CLIENTS, stack == null ? null : client(stack), stack);
+    }
+
+    /**
+     * Adds metrics that only this Prometheus reaches, alerts and a dashboard. Default: none.
+     *
+     * @param prometheus such as {@code Prometheus.operator("release", "kube-prometheus-stack")}
+     */
+    public S monitoring(Prometheus prometheus) {
+        return record(Common.MONITORING, Common.monitoring(prometheus), prometheus);
+    }
+
+    /** Leaves this stack out of the monitoring of its environment. */
+    public S withoutMonitoring() {
+        return record(Common.MONITORING.called("withoutMonitoring"), Optional.empty());
     }
 
     /** Leaves the PodDisruptionBudget out. */

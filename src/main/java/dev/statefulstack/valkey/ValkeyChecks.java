@@ -57,6 +57,9 @@ final class ValkeyChecks extends ChecksBase {
             helper(exporter, "redis_exporter", "oliver006/redis_exporter:v1.80.0");
             ordinal(exporter, "leave it out");
         }
+        if (settings.monitoring() != null) {
+            ordinal(settings.monitoring(), "call .withoutMonitoring()");
+        }
         if (settings.replicas() == 2) {
             add(TWO, settings.replicasSetting(), "there are two servers", "use .replicas(3), or .replicas(1)");
         }

@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Env;
@@ -269,6 +270,9 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     @Override
     protected Plan complete(Plan members, Settings settings) {
         String exporter = settings.options().find(METRICS);
+        if (exporter == null && settings.monitoring() != null) {
+            exporter = ValkeySignals.EXPORTER;
+        }
         Plan plan = exporter == null ? members : members.with(planOf(exporters(exporter, settings)));
         Env.SecretKey tls = settings.options().find(TLS);
         if (tls != null) {
@@ -344,5 +348,10 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
                 ? exporter.secretFolder(folder, settings.options().get(TLS).secret())
                         .env("REDIS_EXPORTER_TLS_CA_CERT_FILE", folder + ValkeyFiles.ISSUER)
                 : exporter;
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return ValkeySignals.of(system.name());
     }
 }

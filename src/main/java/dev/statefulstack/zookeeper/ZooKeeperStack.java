@@ -3,6 +3,7 @@ package dev.statefulstack.zookeeper;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
@@ -13,6 +14,10 @@ import dev.statefulstack.stack.Settings;
 /** An Apache ZooKeeper ensemble. The servers' ids, their list and the place of the logs are computed. */
 @CheckReturnValue
 public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
+    /** It opens the port 7000. Source: ZooKeeper Monitor Guide. */
+    private static final String METRICS =
+            "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
+
     private ZooKeeperStack(Options options) {
         super(ZooKeeper.SPEC, options);
     }
@@ -67,7 +72,9 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
                         before + "export ZOO_MY_ID=$((${POD_NAME##*-} + 1)); exec /docker-entrypoint.sh zkServer.sh"
                                 + " start-foreground")
                 .env("ZOO_DATA_LOG_DIR", logs)
-                .env("ZOO_CFG_EXTRA", "quorumListenOnAllIPs=true")
+                .env(
+                        "ZOO_CFG_EXTRA",
+                        "quorumListenOnAllIPs=true" + (settings.monitoring() == null ? "" : " " + METRICS))
                 .env("ZOO_STANDALONE_ENABLED", "false")
                 .env("ZOO_4LW_COMMANDS_WHITELIST", "srvr,ruok,mntr")
                 .env("ZOO_AUTOPURGE_PURGEINTERVAL", "24")
@@ -75,11 +82,19 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
                 .readiness(Probe.exec("sh", "-c", "echo srvr | nc localhost 2181 | grep -q Mode:"))
                 .liveness(Probe.exec("sh", "-c", "echo ruok | nc localhost 2181 | grep -q imok")
                         .failures(6));
+        if (settings.monitoring() != null) {
+            described = described.port("metrics", 7000, Port.Role.METRICS);
+        }
         return taken
                 ? described
                         .env("ZOO_DATA_DIR", logs)
                         .env("ZOO_CONF_DIR", "/tmp/conf")
                         .env("ZOOCFGDIR", "/tmp/conf")
                 : described;
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return ZooKeeperSignals.ALL;
     }
 }

@@ -1,0 +1,417 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: etcd-dashboard
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+    grafana_dashboard: "1"
+data:
+  production.etcd.json: |
+    {
+      "uid": "64c6d0f593d1816610e18362",
+      "title": "Etcd production/etcd",
+      "tags": ["statefulstack"],
+      "schemaVersion": 39,
+      "graphTooltip": 1,
+      "refresh": "1m",
+      "time": {"from": "now-3h", "to": "now"},
+      "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
+      "panels": [
+        {"title": "Pods ready","targets": [{"expr": "kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"etcd\"}","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Disk used","targets": [{"expr": "1 - kubelet_volume_stats_available_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-etcd-[0-9]+\"}\n/ kubelet_volume_stats_capacity_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-etcd-[0-9]+\"}","legendFormat": "{{persistentvolumeclaim}}","refId": "A"}],"id": 2,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Leader","targets": [{"expr": "sum by (pod) (etcd_server_is_leader{namespace=\"production\",service=~\"etcd-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Changes of the leader in an hour","targets": [{"expr": "sum by (pod) (increase(etcd_server_leader_changes_seen_total{namespace=\"production\",service=~\"etcd-headless\"}[1h]))","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Proposals committed","targets": [{"expr": "sum by (pod) (rate(etcd_server_proposals_committed_total{namespace=\"production\",service=~\"etcd-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 5,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Proposals pending","targets": [{"expr": "sum by (pod) (etcd_server_proposals_pending{namespace=\"production\",service=~\"etcd-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 6,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Proposals failed","targets": [{"expr": "sum by (pod) (rate(etcd_server_proposals_failed_total{namespace=\"production\",service=~\"etcd-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 7,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Time of an fsync, 99th percentile","targets": [{"expr": "histogram_quantile(0.99, sum by (pod, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket{namespace=\"production\",service=~\"etcd-headless\"}[$__rate_interval])))","legendFormat": "{{pod}}","refId": "A"}],"id": 8,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "s","min": 0},"overrides": []}},
+        {"title": "Time of a commit, 99th percentile","targets": [{"expr": "histogram_quantile(0.99, sum by (pod, le) (rate(etcd_disk_backend_commit_duration_seconds_bucket{namespace=\"production\",service=~\"etcd-headless\"}[$__rate_interval])))","legendFormat": "{{pod}}","refId": "A"}],"id": 9,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "s","min": 0},"overrides": []}},
+        {"title": "Quota used","targets": [{"expr": "sum by (pod) (etcd_mvcc_db_total_size_in_bytes{namespace=\"production\",service=~\"etcd-headless\"} / etcd_server_quota_backend_bytes{namespace=\"production\",service=~\"etcd-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 10,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Bytes to clients","targets": [{"expr": "sum by (pod) (rate(etcd_network_client_grpc_sent_bytes_total{namespace=\"production\",service=~\"etcd-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 11,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "Bps","min": 0},"overrides": []}},
+        {"title": "Memory","targets": [{"expr": "sum by (pod) (process_resident_memory_bytes{namespace=\"production\",service=~\"etcd-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 12,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}}
+      ]
+    }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: etcd-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+    statefulstack.dev/scrape: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/name: etcd
+  ports:
+  - name: etcd-client
+    protocol: TCP
+    port: 2379
+    targetPort: 2379
+    appProtocol: tcp
+  - name: etcd-server
+    protocol: TCP
+    port: 2380
+    targetPort: 2380
+    appProtocol: tcp
+  - name: etcd-metrics
+    protocol: TCP
+    port: 8080
+    targetPort: 8080
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: etcd
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/name: etcd
+  ports:
+  - name: etcd-client
+    protocol: TCP
+    port: 2379
+    targetPort: 2379
+    appProtocol: tcp
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: etcd
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+    app.kubernetes.io/version: v3.6.17
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: etcd
+      app.kubernetes.io/name: etcd
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: etcd
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: etcd
+    spec:
+      terminationGracePeriodSeconds: 30
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: etcd
+        image: quay.io/coreos/etcd:v3.6.17
+        command:
+        - /usr/local/bin/etcd
+        args:
+        - --name=$(POD_NAME)
+        - --data-dir=/var/lib/etcd/data
+        - --listen-peer-urls=http://0.0.0.0:2380
+        - --listen-client-urls=http://0.0.0.0:2379
+        - --initial-advertise-peer-urls=http://$(POD_NAME).etcd-headless.production.svc.cluster.local:2380
+        - --advertise-client-urls=http://$(POD_NAME).etcd-headless.production.svc.cluster.local:2379
+        - --initial-cluster=etcd-0=http://etcd-0.etcd-headless.production.svc.cluster.local:2380,etcd-1=http://etcd-1.etcd-headless.production.svc.cluster.local:2380,etcd-2=http://etcd-2.etcd-headless.production.svc.cluster.local:2380
+        - --initial-cluster-state=new
+        - --initial-cluster-token=production-etcd
+        - --listen-metrics-urls=http://0.0.0.0:8080
+        - --quota-backend-bytes=5368709120
+        - --auto-compaction-mode=periodic
+        - --auto-compaction-retention=1h
+        ports:
+        - name: etcd-client
+          protocol: TCP
+          containerPort: 2379
+        - name: etcd-server
+          protocol: TCP
+          containerPort: 2380
+        - name: etcd-metrics
+          protocol: TCP
+          containerPort: 8080
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          limits:
+            memory: 1Gi
+          requests:
+            cpu: 500m
+            memory: 1Gi
+        volumeMounts:
+        - name: data
+          mountPath: /var/lib/etcd
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            port: etcd-metrics
+            path: /livez
+          periodSeconds: 10
+          timeoutSeconds: 5
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            port: etcd-metrics
+            path: /readyz
+          periodSeconds: 10
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 90
+          httpGet:
+            port: etcd-metrics
+            path: /readyz
+          periodSeconds: 10
+          timeoutSeconds: 5
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: etcd
+            app.kubernetes.io/name: etcd
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: etcd
+            app.kubernetes.io/name: etcd
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      resources:
+        requests:
+          storage: 10Gi
+      accessModes:
+      - ReadWriteOnce
+  serviceName: etcd-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: etcd
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: etcd
+      app.kubernetes.io/name: etcd
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: etcd
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 2379
+  - ports:
+    - protocol: TCP
+      port: 8080
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  - ports:
+    - protocol: TCP
+      port: 2380
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: etcd
+          app.kubernetes.io/name: etcd
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: etcd
+      app.kubernetes.io/name: etcd
+  policyTypes:
+  - Ingress
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: etcd
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+    release: kube-prometheus-stack
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: etcd
+      app.kubernetes.io/name: etcd
+      statefulstack.dev/scrape: "true"
+  endpoints:
+  - port: etcd-metrics
+  jobLabel: app.kubernetes.io/instance
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: etcd
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+    release: kube-prometheus-stack
+spec:
+  groups:
+  - name: production/etcd
+    rules:
+    - labels:
+        namespace: production
+        severity: critical
+        stack: etcd
+      annotations:
+        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
+      alert: EtcdDown
+      expr: |-
+        kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"etcd"} == 0
+        and kube_statefulset_replicas{namespace="production",statefulset=~"etcd"} > 0
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: etcd
+      annotations:
+        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
+      alert: EtcdMembersMissing
+      expr: |-
+        ((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"etcd"} > 0)
+        < kube_statefulset_replicas{namespace="production",statefulset=~"etcd"})
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"etcd-[0-9]+"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: etcd
+      annotations:
+        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+      alert: EtcdMetricsMissing
+      expr: |-
+        up{namespace="production",service=~"etcd-headless"} == 0
+        or absent(up{namespace="production",service=~"etcd-headless"})
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"etcd"})
+      for: 15m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: etcd
+      annotations:
+        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+      alert: EtcdDiskFullSoon
+      expr: |-
+        kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-etcd-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-etcd-[0-9]+"} < 0.1
+        or kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-etcd-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-etcd-[0-9]+"} < 0.4
+        and predict_linear(kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-etcd-[0-9]+"}[6h], 86400) < 0
+      for: 30m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: etcd
+      annotations:
+        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+      alert: EtcdDrainsBlocked
+      expr: |-
+        (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"etcd"} == 0
+        and kube_poddisruptionbudget_status_expected_pods{namespace="production",poddisruptionbudget=~"etcd"} > 0)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"etcd-[0-9]+"} < 15 * 60)
+      for: 60m
+    - labels:
+        namespace: production
+        severity: critical
+        stack: etcd
+      annotations:
+        description: "Its clients can neither read nor write. More than half of the members must run and reach each other. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: {{ $labels.pod }} knows no leader."
+      alert: EtcdNoLeader
+      expr: etcd_server_has_leader{namespace="production",service=~"etcd-headless"} == 0
+      for: 2m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: etcd
+      annotations:
+        description: "Writes wait during each election. Look for slow disks, a slow network, or too little CPU. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: The leader has changed more than three times in ten minutes."
+      alert: EtcdLeaderChangesOften
+      expr: |-
+        (max(increase(etcd_server_leader_changes_seen_total{namespace="production",service=~"etcd-headless"}[10m])) > 3)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"etcd-[0-9]+"} < 15 * 60)
+      for: 1m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: etcd
+      annotations:
+        description: "At the quota, the cluster refuses all writes. Delete keys and run etcdctl defrag, or raise .quota(...). To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: The database of {{ $labels.pod }} takes more than 80% of its quota."
+      alert: EtcdQuotaNearlyUsed
+      expr: etcd_mvcc_db_total_size_in_bytes{namespace="production",service=~"etcd-headless"} / etcd_server_quota_backend_bytes{namespace="production",service=~"etcd-headless"} > 0.8
+      for: 10m

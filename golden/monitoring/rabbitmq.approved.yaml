@@ -1,0 +1,522 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rabbitmq-config
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+data:
+  etc.rabbitmq.conf.d.90-stack.conf: |
+    cluster_name = rabbitmq
+    cluster_formation.peer_discovery_backend = classic_config
+    cluster_formation.discovery_retry_limit = unlimited
+    cluster_formation.target_cluster_size_hint = 3
+    default_queue_type = quorum
+    total_memory_available_override_value = 1638MiB
+    disk_free_limit.absolute = 2048MiB
+    auth_mechanisms.1 = PLAIN
+    auth_mechanisms.2 = AMQPLAIN
+    cluster_formation.classic_config.nodes.1 = rabbit@rabbitmq-0.rabbitmq-headless.production.svc.cluster.local
+    cluster_formation.classic_config.nodes.2 = rabbit@rabbitmq-1.rabbitmq-headless.production.svc.cluster.local
+    cluster_formation.classic_config.nodes.3 = rabbit@rabbitmq-2.rabbitmq-headless.production.svc.cluster.local
+  etc.rabbitmq.enabled_plugins: |
+    [rabbitmq_management,rabbitmq_prometheus].
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rabbitmq-dashboard
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+    grafana_dashboard: "1"
+data:
+  production.rabbitmq.json: |
+    {
+      "uid": "7265f3e7bd692b6ce05e6e78",
+      "title": "RabbitMQ production/rabbitmq",
+      "tags": ["statefulstack"],
+      "schemaVersion": 39,
+      "graphTooltip": 1,
+      "refresh": "1m",
+      "time": {"from": "now-3h", "to": "now"},
+      "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
+      "panels": [
+        {"title": "Pods ready","targets": [{"expr": "kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"rabbitmq\"}","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Disk used","targets": [{"expr": "1 - kubelet_volume_stats_available_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-rabbitmq-[0-9]+\"}\n/ kubelet_volume_stats_capacity_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-rabbitmq-[0-9]+\"}","legendFormat": "{{persistentvolumeclaim}}","refId": "A"}],"id": 2,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Messages ready","targets": [{"expr": "sum by (pod) (rabbitmq_queue_messages_ready{namespace=\"production\",service=~\"rabbitmq-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Messages not acknowledged","targets": [{"expr": "sum by (pod) (rabbitmq_queue_messages_unacked{namespace=\"production\",service=~\"rabbitmq-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Messages published","targets": [{"expr": "sum by (pod) (rate(rabbitmq_global_messages_received_total{namespace=\"production\",service=~\"rabbitmq-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 5,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Messages delivered","targets": [{"expr": "sum by (pod) (rate(rabbitmq_global_messages_delivered_total{namespace=\"production\",service=~\"rabbitmq-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 6,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Messages dropped without a route","targets": [{"expr": "sum by (pod) (rate(rabbitmq_global_messages_unroutable_dropped_total{namespace=\"production\",service=~\"rabbitmq-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 7,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Connections","targets": [{"expr": "sum by (pod) (rabbitmq_connections{namespace=\"production\",service=~\"rabbitmq-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 8,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Consumers","targets": [{"expr": "sum by (pod) (rabbitmq_consumers{namespace=\"production\",service=~\"rabbitmq-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 9,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Queues","targets": [{"expr": "sum by (pod) (rabbitmq_queues{namespace=\"production\",service=~\"rabbitmq-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 10,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Memory used, of what sets off the alarm","targets": [{"expr": "sum by (pod) (rabbitmq_process_resident_memory_bytes{namespace=\"production\",service=~\"rabbitmq-headless\"} / rabbitmq_resident_memory_limit_bytes{namespace=\"production\",service=~\"rabbitmq-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 11,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Disk left before the alarm","targets": [{"expr": "sum by (pod) (rabbitmq_disk_space_available_bytes{namespace=\"production\",service=~\"rabbitmq-headless\"} - rabbitmq_disk_space_available_limit_bytes{namespace=\"production\",service=~\"rabbitmq-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 12,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}}
+      ]
+    }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: rabbitmq-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/scrape: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/name: rabbitmq
+  ports:
+  - name: amqp
+    protocol: TCP
+    port: 5672
+    targetPort: 5672
+    appProtocol: tcp
+  - name: management
+    protocol: TCP
+    port: 15672
+    targetPort: 15672
+    appProtocol: tcp
+  - name: epmd
+    protocol: TCP
+    port: 4369
+    targetPort: 4369
+    appProtocol: tcp
+  - name: cluster-rpc
+    protocol: TCP
+    port: 25672
+    targetPort: 25672
+    appProtocol: tcp
+  - name: cli
+    protocol: TCP
+    port: 35672
+    targetPort: 35672
+    appProtocol: tcp
+  - name: prometheus
+    protocol: TCP
+    port: 15692
+    targetPort: 15692
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: rabbitmq
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/name: rabbitmq
+  ports:
+  - name: amqp
+    protocol: TCP
+    port: 5672
+    targetPort: 5672
+    appProtocol: tcp
+  - name: management
+    protocol: TCP
+    port: 15672
+    targetPort: 15672
+    appProtocol: tcp
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rabbitmq
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+    app.kubernetes.io/version: 4.3.8-management
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: rabbitmq
+      app.kubernetes.io/name: rabbitmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: rabbitmq
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: rabbitmq
+      annotations:
+        statefulstack.dev/config-checksum: "2dcd1c37f2a427278c7f2229c73b632bfe9e894621de1313fd93418ff48552e8"
+    spec:
+      terminationGracePeriodSeconds: 180
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      initContainers:
+      - name: copy-secret-files
+        image: rabbitmq:4.3.8-management
+        command:
+        - install
+        - -m
+        - "0400"
+        - /secrets/var.lib.rabbitmq..erlang.cookie
+        - /copy
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: "1"
+            memory: 2Gi
+        volumeMounts:
+        - name: secret-files
+          mountPath: /copy
+        - name: secrets
+          readOnly: true
+          mountPath: /secrets
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      containers:
+      - name: rabbitmq
+        image: rabbitmq:4.3.8-management
+        ports:
+        - name: amqp
+          protocol: TCP
+          containerPort: 5672
+        - name: management
+          protocol: TCP
+          containerPort: 15672
+        - name: epmd
+          protocol: TCP
+          containerPort: 4369
+        - name: cluster-rpc
+          protocol: TCP
+          containerPort: 25672
+        - name: cli
+          protocol: TCP
+          containerPort: 35672
+        - name: prometheus
+          protocol: TCP
+          containerPort: 15692
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: RABBITMQ_USE_LONGNAME
+          value: "true"
+        - name: RABBITMQ_NODENAME
+          value: rabbit@$(POD_NAME).rabbitmq-headless.production.svc.cluster.local
+        - name: RABBITMQ_DEFAULT_USER
+          value: admin
+        - name: RABBITMQ_DEFAULT_PASS
+          valueFrom:
+            secretKeyRef:
+              name: rabbitmq
+              key: password
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: "1"
+            memory: 2Gi
+        volumeMounts:
+        - name: data
+          mountPath: /var/lib/rabbitmq/mnesia
+        - name: config
+          readOnly: true
+          mountPath: /etc/rabbitmq/enabled_plugins
+          subPath: etc.rabbitmq.enabled_plugins
+        - name: config
+          readOnly: true
+          mountPath: /etc/rabbitmq/conf.d/90-stack.conf
+          subPath: etc.rabbitmq.conf.d.90-stack.conf
+        - name: secret-files
+          readOnly: true
+          mountPath: /var/lib/rabbitmq/.erlang.cookie
+          subPath: var.lib.rabbitmq..erlang.cookie
+        readinessProbe:
+          failureThreshold: 3
+          periodSeconds: 10
+          tcpSocket:
+            port: amqp
+          timeoutSeconds: 5
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - sh
+              - -c
+              - rabbitmq-upgrade await_online_quorum_plus_one -t 120; rabbitmq-upgrade drain || true
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+      volumes:
+      - name: config
+        configMap:
+          name: rabbitmq-config
+      - name: secret-files
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rabbitmq
+              items:
+              - key: erlang-cookie
+                path: var.lib.rabbitmq..erlang.cookie
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: rabbitmq
+            app.kubernetes.io/name: rabbitmq
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: rabbitmq
+            app.kubernetes.io/name: rabbitmq
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      resources:
+        requests:
+          storage: 10Gi
+      accessModes:
+      - ReadWriteOnce
+  serviceName: rabbitmq-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rabbitmq
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: rabbitmq
+      app.kubernetes.io/name: rabbitmq
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rabbitmq
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 5672
+    - protocol: TCP
+      port: 15672
+  - ports:
+    - protocol: TCP
+      port: 15692
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  - ports:
+    - protocol: TCP
+      port: 4369
+    - protocol: TCP
+      port: 25672
+    - protocol: TCP
+      port: 35672
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rabbitmq
+          app.kubernetes.io/name: rabbitmq
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: rabbitmq
+      app.kubernetes.io/name: rabbitmq
+  policyTypes:
+  - Ingress
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: rabbitmq
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+    release: kube-prometheus-stack
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: rabbitmq
+      app.kubernetes.io/name: rabbitmq
+      statefulstack.dev/scrape: "true"
+  endpoints:
+  - port: prometheus
+  jobLabel: app.kubernetes.io/instance
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: rabbitmq
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+    release: kube-prometheus-stack
+spec:
+  groups:
+  - name: production/rabbitmq
+    rules:
+    - labels:
+        namespace: production
+        severity: critical
+        stack: rabbitmq
+      annotations:
+        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
+      alert: RabbitMQDown
+      expr: |-
+        kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"rabbitmq"} == 0
+        and kube_statefulset_replicas{namespace="production",statefulset=~"rabbitmq"} > 0
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
+      alert: RabbitMQMembersMissing
+      expr: |-
+        ((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"rabbitmq"} > 0)
+        < kube_statefulset_replicas{namespace="production",statefulset=~"rabbitmq"})
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"rabbitmq-[0-9]+"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+      alert: RabbitMQMetricsMissing
+      expr: |-
+        up{namespace="production",service=~"rabbitmq-headless"} == 0
+        or absent(up{namespace="production",service=~"rabbitmq-headless"})
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"rabbitmq"})
+      for: 15m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+      alert: RabbitMQDiskFullSoon
+      expr: |-
+        kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-rabbitmq-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-rabbitmq-[0-9]+"} < 0.1
+        or kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-rabbitmq-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-rabbitmq-[0-9]+"} < 0.4
+        and predict_linear(kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-rabbitmq-[0-9]+"}[6h], 86400) < 0
+      for: 30m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+      alert: RabbitMQDrainsBlocked
+      expr: |-
+        (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"rabbitmq"} == 0
+        and kube_poddisruptionbudget_status_expected_pods{namespace="production",poddisruptionbudget=~"rabbitmq"} > 0)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"rabbitmq-[0-9]+"} < 15 * 60)
+      for: 60m
+    - labels:
+        namespace: production
+        severity: critical
+        stack: rabbitmq
+      annotations:
+        description: "All nodes block their publishers. Let consumers empty the queues, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} uses too much memory."
+      alert: RabbitMQMemoryAlarm
+      expr: rabbitmq_alarms_memory_used_watermark{namespace="production",service=~"rabbitmq-headless"} == 1
+      for: 2m
+    - labels:
+        namespace: production
+        severity: critical
+        stack: rabbitmq
+      annotations:
+        description: "All nodes block their publishers. Let consumers empty the queues, or raise .storage(...). To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} has too little free disk."
+      alert: RabbitMQDiskAlarm
+      expr: rabbitmq_alarms_free_disk_space_watermark{namespace="production",service=~"rabbitmq-headless"} == 1
+      for: 2m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "Quorum queues stop when half of their nodes are away. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} cannot reach {{ $value }} other nodes."
+      alert: RabbitMQNodesApart
+      expr: |-
+        (rabbitmq_unreachable_cluster_peers_count{namespace="production",service=~"rabbitmq-headless"} > 0)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"rabbitmq-[0-9]+"} < 15 * 60)
+      for: 5m

@@ -1,0 +1,1050 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: valkey-config
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+data:
+  etc.valkey.alive.sh: |
+    # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
+    # A restart repairs the latter, which Sentinel overlooks for replicas that it has not heard of.
+    . /etc/valkey/lib.sh
+    info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
+    [ -n "$info" ] || exit 1
+    find_primary 2 || exit 0
+    follows=$(echo "$info" | field master_host)
+    [ "${follows:-$SELF}" = "$primary" ]
+  etc.valkey.before-stop.sh: |
+    # Runs before a pod stops: a primary hands over first, so that no acknowledged write is lost. It takes 30 seconds at most.
+    . /etc/valkey/lib.sh
+
+    here() { ask 127.0.0.1 6379 "$@"; }
+
+    # caught_up SENTINEL: whether every replica that this Sentinel may choose has all data. There must be one.
+    caught_up() {
+      info=$(here info replication | tr -d '\r')
+      offset=$(echo "$info" | field master_repl_offset)
+      ask "$1" 26379 sentinel replicas valkey | sed -n '/^ip$/{n;p;}; /^flags$/{n;p;}' | {
+        found=1
+        while read -r name && read -r flags; do
+          [ "$flags" = slave ] || continue # Sentinel does not choose one that is down
+          echo "$info" | grep -q "^slave[0-9].*ip=$name,.*offset=$offset," || exit 1
+          found=0
+        done
+        exit $found
+      }
+    }
+
+    # hand_over SENTINEL: sets $new.
+    hand_over() {
+      for _ in 1 2 3 4 5 6; do # replicas report their offset once a second
+        caught_up "$1" && break
+        sleep 0.2
+      done
+      caught_up "$1" && [ "$(ask "$1" 26379 sentinel failover valkey)" = OK ] || return
+      for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
+        new=$(ask "$1" 26379 sentinel get-master-addr-by-name valkey | head -n 1)
+        [ "${new:-$SELF}" = "$SELF" ] || return 0
+        sleep 0.2
+      done
+      return 1
+    }
+
+    end=$(($(date +%s) + 30))
+    while [ "$(date +%s)" -lt $end ]; do
+      for sentinel in $sentinels; do
+        here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        here client pause 6000 write >/dev/null # writers wait, readers go on
+        if hand_over "$sentinel"; then
+          # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
+          for replica in $(echo "$info" | sed -n 's/^slave[0-9]*:ip=\([^,]*\),.*/\1/p'); do
+            [ "$replica" = "$new" ] || ask "$replica" 6379 replicaof "$new" 6379
+          done
+          exit 0 # Writers still wait: the server stops now and closes their connections.
+        fi
+        here client unpause >/dev/null
+        sleep 1
+      done
+    done
+  etc.valkey.lib.sh: |
+    # For the other scripts. $SELF is this pod's name in DNS, and the password is in REDISCLI_AUTH, where valkey-cli reads it.
+    sentinels='valkey-sentinel-0.valkey-sentinel-headless.production.svc.cluster.local valkey-sentinel-1.valkey-sentinel-headless.production.svc.cluster.local valkey-sentinel-2.valkey-sentinel-headless.production.svc.cluster.local'
+
+    # ask HOST PORT COMMAND...: the answer, or a failure after two seconds.
+    ask() {
+      host=$1 port=$2
+      shift 2
+      timeout 2 valkey-cli -h "$host" -p "$port" "$@" 2>/dev/null
+    }
+
+    # field NAME: the line after NAME, or what follows "NAME:".
+    field() { tr -d '\r' | sed -n "/^$1\$/{n;p;}; s/^$1://p"; }
+
+    # find_primary N: sets $primary and $replicas as the Sentinel with the newest configuration sees them.
+    # Fails if fewer than N Sentinels answer.
+    find_primary() {
+      answers=0 newest=-1
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master valkey) || continue
+        epoch=$(echo "$reply" | field config-epoch)
+        [ -n "$epoch" ] || continue
+        answers=$((answers + 1))
+        [ "$epoch" -gt "$newest" ] || continue
+        newest=$epoch
+        primary=$(echo "$reply" | field ip)
+        replicas=$(echo "$reply" | field num-slaves)
+      done
+      [ "$answers" -ge "$1" ]
+    }
+  etc.valkey.ready.sh: |
+    # Ready: a primary, or a replica that has all data. A rolling update waits for this before it replaces the next pod.
+    . /etc/valkey/lib.sh
+    info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
+    [ "$(echo "$info" | field role)" = master ] || [ "$(echo "$info" | field master_link_status)" = up ]
+  etc.valkey.start.sh: |
+    # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
+    set -eu
+    . /etc/valkey/lib.sh
+
+    waited=0
+    while sleep 1; do
+      find_primary 2 || continue
+      waited=$((waited + 1))
+      if [ "$primary" != "$SELF" ]; then
+        # After a stop of all pods, the primary has the newest data. Let it come first, but do not wait forever.
+        ask "$primary" 6379 ping >/dev/null && break
+        [ "$waited" -gt 60 ] && break
+      elif [ -e /data/appendonlydir ] || [ "$replicas" = 0 ]; then
+        break
+      else
+        # As an empty primary, this pod would delete the data of its replicas. Sentinel chooses one of them soon.
+        echo "no data here: waiting for another primary"
+      fi
+    done
+
+    echo "the primary is $primary"
+    [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
+    exec valkey-server /etc/valkey/valkey.conf --replica-announce-ip "$SELF" "$@" - <<END
+    requirepass '$REDISCLI_AUTH'
+    masterauth '$REDISCLI_AUTH'
+    END
+  etc.valkey.valkey.conf: |
+    port 6379
+    dir /data
+    protected-mode no
+    save ""
+    appendonly yes
+    maxmemory 644245094
+    shutdown-on-sigterm force
+    repl-diskless-sync-delay 0
+    min-replicas-to-write 1
+    min-replicas-max-lag 5
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: valkey-sentinel-config
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+data:
+  etc.valkey.lib.sh: |
+    # For the other scripts. $SELF is this pod's name in DNS, and the password is in REDISCLI_AUTH, where valkey-cli reads it.
+    sentinels='valkey-sentinel-0.valkey-sentinel-headless.production.svc.cluster.local valkey-sentinel-1.valkey-sentinel-headless.production.svc.cluster.local valkey-sentinel-2.valkey-sentinel-headless.production.svc.cluster.local'
+
+    # ask HOST PORT COMMAND...: the answer, or a failure after two seconds.
+    ask() {
+      host=$1 port=$2
+      shift 2
+      timeout 2 valkey-cli -h "$host" -p "$port" "$@" 2>/dev/null
+    }
+
+    # field NAME: the line after NAME, or what follows "NAME:".
+    field() { tr -d '\r' | sed -n "/^$1\$/{n;p;}; s/^$1://p"; }
+
+    # find_primary N: sets $primary and $replicas as the Sentinel with the newest configuration sees them.
+    # Fails if fewer than N Sentinels answer.
+    find_primary() {
+      answers=0 newest=-1
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master valkey) || continue
+        epoch=$(echo "$reply" | field config-epoch)
+        [ -n "$epoch" ] || continue
+        answers=$((answers + 1))
+        [ "$epoch" -gt "$newest" ] || continue
+        newest=$epoch
+        primary=$(echo "$reply" | field ip)
+        replicas=$(echo "$reply" | field num-slaves)
+      done
+      [ "$answers" -ge "$1" ]
+    }
+  etc.valkey.sentinel.sh: |
+    # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
+    set -eu
+    . /etc/valkey/lib.sh
+
+    file=/data/sentinel.conf
+    if [ ! -s $file ]; then
+      # The first start, or the volume is lost: ask the other Sentinels, then the first server.
+      find_primary 1 || primary=$(ask valkey-0.valkey-headless.production.svc.cluster.local 6379 info replication | field master_host) || true
+      echo "sentinel monitor valkey ${primary:-valkey-0.valkey-headless.production.svc.cluster.local} 6379 2" >$file
+    fi
+    # Sentinel also wrote the old password and ports into it.
+    sed -i '/^sentinel /!d' $file
+
+    exec valkey-server $file --sentinel - <<END
+    port 26379
+    dir /data
+    sentinel resolve-hostnames yes
+    sentinel announce-hostnames yes
+    requirepass '$REDISCLI_AUTH'
+    sentinel sentinel-pass $REDISCLI_AUTH
+    sentinel auth-pass valkey $REDISCLI_AUTH
+    sentinel announce-ip $SELF
+    sentinel down-after-milliseconds valkey 5000
+    sentinel failover-timeout valkey 10000
+    END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: valkey-dashboard
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    grafana_dashboard: "1"
+data:
+  production.valkey.json: |
+    {
+      "uid": "dbd215a2b4ed7ca660f225bd",
+      "title": "Valkey production/valkey",
+      "tags": ["statefulstack"],
+      "schemaVersion": 39,
+      "graphTooltip": 1,
+      "refresh": "1m",
+      "time": {"from": "now-3h", "to": "now"},
+      "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
+      "panels": [
+        {"title": "Pods ready","targets": [{"expr": "kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"valkey|valkey-metrics|valkey-sentinel\"}","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Disk used","targets": [{"expr": "1 - kubelet_volume_stats_available_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+\"}\n/ kubelet_volume_stats_capacity_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+\"}","legendFormat": "{{persistentvolumeclaim}}","refId": "A"}],"id": 2,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Commands","targets": [{"expr": "sum by (pod) (rate(redis_commands_processed_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Time in commands","targets": [{"expr": "sum by (pod) (rate(redis_commands_duration_seconds_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Memory used, of maxmemory","targets": [{"expr": "sum by (pod) (redis_memory_used_bytes{namespace=\"production\",service=~\"valkey-metrics-headless\"} / (redis_memory_max_bytes{namespace=\"production\",service=~\"valkey-metrics-headless\"} > 0))","legendFormat": "{{pod}}","refId": "A"}],"id": 5,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Clients","targets": [{"expr": "sum by (pod) (redis_connected_clients{namespace=\"production\",service=~\"valkey-metrics-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 6,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Replicas","targets": [{"expr": "sum by (pod) (redis_connected_slaves{namespace=\"production\",service=~\"valkey-metrics-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 7,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Keys","targets": [{"expr": "sum by (pod) (redis_db_keys{namespace=\"production\",service=~\"valkey-metrics-headless\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 8,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Hits","targets": [{"expr": "sum by (pod) (rate(redis_keyspace_hits_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 9,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Misses","targets": [{"expr": "sum by (pod) (rate(redis_keyspace_misses_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 10,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Keys evicted","targets": [{"expr": "sum by (pod) (rate(redis_evicted_keys_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 11,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Bytes out","targets": [{"expr": "sum by (pod) (rate(redis_net_output_bytes_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 12,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "Bps","min": 0},"overrides": []}}
+      ]
+    }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: valkey-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/name: valkey
+  ports:
+  - name: valkey
+    protocol: TCP
+    port: 6379
+    targetPort: 6379
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: valkey-metrics-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    statefulstack.dev/scrape: "true"
+spec:
+  selector:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/name: valkey
+  ports:
+  - name: metrics
+    protocol: TCP
+    port: 9121
+    targetPort: 9121
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: valkey-sentinel-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  selector:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/name: valkey
+  ports:
+  - name: sentinel
+    protocol: TCP
+    port: 26379
+    targetPort: 26379
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: valkey-sentinel
+  namespace: production
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/name: valkey
+  ports:
+  - name: sentinel
+    protocol: TCP
+    port: 26379
+    targetPort: 26379
+    appProtocol: tcp
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: valkey
+  namespace: production
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    app.kubernetes.io/version: "9.1.4"
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: server
+        app.kubernetes.io/instance: valkey
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: valkey
+      annotations:
+        statefulstack.dev/config-checksum: cd0712f919fa813ecac3eed5860e1761f506f5a036489f555b776a9077b86595
+    spec:
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: valkey
+        image: valkey/valkey:9.1.4
+        command:
+        - sh
+        - /etc/valkey/start.sh
+        ports:
+        - name: valkey
+          protocol: TCP
+          containerPort: 6379
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: REDISCLI_AUTH
+          valueFrom:
+            secretKeyRef:
+              name: valkey
+              key: password
+        - name: SELF
+          value: $(POD_NAME).valkey-headless.production.svc.cluster.local
+        - name: RES_OPTIONS
+          value: timeout:1 attempts:2
+        resources:
+          limits:
+            memory: 1Gi
+          requests:
+            cpu: 500m
+            memory: 1Gi
+        volumeMounts:
+        - name: data
+          mountPath: /data
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/valkey.conf
+          subPath: etc.valkey.valkey.conf
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/lib.sh
+          subPath: etc.valkey.lib.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/start.sh
+          subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/ready.sh
+          subPath: etc.valkey.ready.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/alive.sh
+          subPath: etc.valkey.alive.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/before-stop.sh
+          subPath: etc.valkey.before-stop.sh
+        livenessProbe:
+          exec:
+            command:
+            - sh
+            - /etc/valkey/alive.sh
+          failureThreshold: 6
+          periodSeconds: 10
+          timeoutSeconds: 10
+        readinessProbe:
+          exec:
+            command:
+            - sh
+            - /etc/valkey/ready.sh
+          failureThreshold: 3
+          periodSeconds: 5
+          timeoutSeconds: 5
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - sh
+              - /etc/valkey/before-stop.sh
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          exec:
+            command:
+            - sh
+            - /etc/valkey/alive.sh
+          failureThreshold: 120
+          periodSeconds: 5
+          timeoutSeconds: 10
+      volumes:
+      - name: config
+        configMap:
+          name: valkey-config
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: server
+            app.kubernetes.io/instance: valkey
+            app.kubernetes.io/name: valkey
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: server
+            app.kubernetes.io/instance: valkey
+            app.kubernetes.io/name: valkey
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      resources:
+        requests:
+          storage: 10Gi
+      accessModes:
+      - ReadWriteOnce
+  serviceName: valkey-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 20
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: valkey-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    app.kubernetes.io/version: v1.86.0
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: metrics
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: metrics
+        app.kubernetes.io/instance: valkey
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: valkey
+    spec:
+      terminationGracePeriodSeconds: 30
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: valkey-metrics
+        image: oliver006/redis_exporter:v1.86.0
+        ports:
+        - name: metrics
+          protocol: TCP
+          containerPort: 9121
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: ORDINAL
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+        - name: REDIS_ADDR
+          value: redis://valkey-$(ORDINAL).valkey-headless.production.svc.cluster.local:6379
+        - name: REDIS_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              name: valkey
+              key: password
+        resources:
+          limits:
+            memory: 64Mi
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            port: metrics
+            path: /health
+          periodSeconds: 10
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      securityContext:
+        fsGroup: 59000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 59000
+        runAsNonRoot: true
+        runAsUser: 59000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: metrics
+            app.kubernetes.io/instance: valkey
+            app.kubernetes.io/name: valkey
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: metrics
+            app.kubernetes.io/instance: valkey
+            app.kubernetes.io/name: valkey
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  serviceName: valkey-metrics-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: valkey-sentinel
+  namespace: production
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    app.kubernetes.io/version: "9.1.4"
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: sentinel
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: sentinel
+        app.kubernetes.io/instance: valkey
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: valkey
+      annotations:
+        statefulstack.dev/config-checksum: c6a7b228f5c848c58dcee03f1ba4bf77d78a889c3ad819cb58cd5122da8eb614
+    spec:
+      terminationGracePeriodSeconds: 10
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: valkey-sentinel
+        image: valkey/valkey:9.1.4
+        command:
+        - sh
+        - /etc/valkey/sentinel.sh
+        ports:
+        - name: sentinel
+          protocol: TCP
+          containerPort: 26379
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: REDISCLI_AUTH
+          valueFrom:
+            secretKeyRef:
+              name: valkey
+              key: password
+        - name: SELF
+          value: $(POD_NAME).valkey-sentinel-headless.production.svc.cluster.local
+        - name: RES_OPTIONS
+          value: timeout:1 attempts:2
+        resources:
+          limits:
+            memory: 64Mi
+          requests:
+            cpu: 100m
+            memory: 64Mi
+        volumeMounts:
+        - name: data
+          mountPath: /data
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/lib.sh
+          subPath: etc.valkey.lib.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/sentinel.sh
+          subPath: etc.valkey.sentinel.sh
+        livenessProbe:
+          exec:
+            command:
+            - sh
+            - -c
+            - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
+          failureThreshold: 6
+          periodSeconds: 10
+          timeoutSeconds: 5
+        readinessProbe:
+          exec:
+            command:
+            - sh
+            - -c
+            - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
+          failureThreshold: 3
+          periodSeconds: 10
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: config
+        configMap:
+          name: valkey-sentinel-config
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: sentinel
+            app.kubernetes.io/instance: valkey
+            app.kubernetes.io/name: valkey
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: sentinel
+            app.kubernetes.io/instance: valkey
+            app.kubernetes.io/name: valkey
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      resources:
+        requests:
+          storage: 1Gi
+      accessModes:
+      - ReadWriteOnce
+  serviceName: valkey-sentinel-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 20
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: valkey
+  namespace: production
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: valkey
+  namespace: production
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 6379
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  policyTypes:
+  - Ingress
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: valkey-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: metrics
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: valkey-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 9121
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: metrics
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  policyTypes:
+  - Ingress
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: valkey-sentinel
+  namespace: production
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: sentinel
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: valkey-sentinel
+  namespace: production
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 26379
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: sentinel
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+  policyTypes:
+  - Ingress
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: valkey
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    release: kube-prometheus-stack
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: valkey
+      app.kubernetes.io/name: valkey
+      statefulstack.dev/scrape: "true"
+  endpoints:
+  - port: metrics
+  jobLabel: app.kubernetes.io/instance
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: valkey
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    release: kube-prometheus-stack
+spec:
+  groups:
+  - name: production/valkey
+    rules:
+    - labels:
+        namespace: production
+        severity: critical
+        stack: valkey
+      annotations:
+        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
+      alert: ValkeyDown
+      expr: |-
+        kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"} == 0
+        and kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"} > 0
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: valkey
+      annotations:
+        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
+      alert: ValkeyMembersMissing
+      expr: |-
+        ((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"} > 0)
+        < kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"})
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-metrics-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: valkey
+      annotations:
+        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+      alert: ValkeyMetricsMissing
+      expr: |-
+        up{namespace="production",service=~"valkey-metrics-headless"} == 0
+        or absent(up{namespace="production",service=~"valkey-metrics-headless"})
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"})
+      for: 15m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: valkey
+      annotations:
+        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+      alert: ValkeyDiskFullSoon
+      expr: |-
+        kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+"} < 0.1
+        or kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+"} < 0.4
+        and predict_linear(kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+"}[6h], 86400) < 0
+      for: 30m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: valkey
+      annotations:
+        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+      alert: ValkeyDrainsBlocked
+      expr: |-
+        (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"valkey|valkey-metrics|valkey-sentinel"} == 0
+        and kube_poddisruptionbudget_status_expected_pods{namespace="production",poddisruptionbudget=~"valkey|valkey-metrics|valkey-sentinel"} > 0)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-metrics-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
+      for: 60m
+    - labels:
+        namespace: production
+        severity: critical
+        stack: valkey
+      annotations:
+        description: "Clients cannot write. Two Sentinels must run to choose a new one. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: No server answers as the primary."
+      alert: ValkeyNoPrimary
+      expr: |-
+        count(redis_up{namespace="production",service=~"valkey-metrics-headless"})
+        unless on () redis_instance_info{namespace="production",service=~"valkey-metrics-headless",role="master"}
+      for: 3m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: valkey
+      annotations:
+        description: "Its data grows old, and it cannot take over without a loss. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The server of {{ $labels.pod }} gets nothing from the primary."
+      alert: ValkeyReplicaCutOff
+      expr: |-
+        (min by (pod) (redis_master_link_up{namespace="production",service=~"valkey-metrics-headless"}) == 0)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-metrics-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: valkey
+      annotations:
+        description: "At the limit, it refuses writes. Delete keys, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The server of {{ $labels.pod }} uses more than 90% of maxmemory."
+      alert: ValkeyMemoryNearlyUsed
+      expr: |-
+        redis_memory_used_bytes{namespace="production",service=~"valkey-metrics-headless"} / (redis_memory_max_bytes{namespace="production",service=~"valkey-metrics-headless"} > 0) > 0.9
+        and on (pod) redis_instance_info{namespace="production",service=~"valkey-metrics-headless",maxmemory_policy="noeviction"}
+      for: 5m
+    - labels:
+        namespace: production
+        severity: critical
+        stack: valkey
+      annotations:
+        description: "New clients get errors. Look for one that does not close its connections. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The server of {{ $labels.pod }} has reached maxclients."
+      alert: ValkeyConnectionsRefused
+      expr: increase(redis_rejected_connections_total{namespace="production",service=~"valkey-metrics-headless"}[5m]) > 0
+      for: 2m

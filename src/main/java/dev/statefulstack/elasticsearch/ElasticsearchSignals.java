@@ -1,0 +1,119 @@
+package dev.statefulstack.elasticsearch;
+
+import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.Panel;
+import dev.statefulstack.monitoring.Panel.Unit;
+import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Exporter;
+import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The exporter, its alerts and its panels. Source: prometheus-community/elasticsearch_exporter v1.10.0 README.md. */
+final class ElasticsearchSignals {
+    private static final List<Alert> ALERTS = List.of(
+            Alert.critical(
+                    "NoAnswer",
+                    5,
+                    "up{$own,service=~\".*-metrics\"} == 1\nunless on () "
+                            + "elasticsearch_cluster_health_status{$own}",
+                    "The cluster does not tell its health.",
+                    "It has no master and refuses writes, or the password of the exporter is wrong."),
+            Alert.critical(
+                    "ShardsMissing",
+                    5,
+                    "max(elasticsearch_cluster_health_status{$own,color=\"red\"}) == 1",
+                    "The cluster is red: some shards have no copy that works.",
+                    "Searches miss their documents, and writes to them fail. GET "
+                            + "_cluster/allocation/explain says why."),
+
+            // A single member has no place for replicas.
+            Alert.warning(
+                            "ReplicasMissing",
+                            30,
+                            "max(elasticsearch_cluster_health_status{$own,color=\"yellow\"}) == 1\nand "
+                                    + "max(elasticsearch_cluster_health_number_of_data_nodes{$own}) > 1",
+                            "The cluster is yellow: some shards lack replicas.",
+                            "One more lost member can lose data. GET _cluster/allocation/explain says why.")
+                    .exceptInUpdates());
+
+    private static final List<Panel> PANELS = List.of(
+            Panel.by("color", "Health", Unit.NUMBER, "elasticsearch_cluster_health_status{$own}"),
+            Panel.by(
+                    "cluster",
+                    "Unassigned shards",
+                    Unit.NUMBER,
+                    "elasticsearch_cluster_health_unassigned_shards{$own}"),
+            Panel.by(
+                    "cluster",
+                    "Pending tasks of the master",
+                    Unit.NUMBER,
+                    "elasticsearch_cluster_health_number_of_pending_tasks{$own}"),
+            Panel.by("name", "Searches", Unit.PER_SECOND, Panel.rate("elasticsearch_indices_search_query_total{$own}")),
+            Panel.by(
+                    "name",
+                    "Time of a search",
+                    Unit.SECONDS,
+                    "rate(elasticsearch_indices_search_query_time_seconds{$own}[$__rate_interval]) / "
+                            + "rate(elasticsearch_indices_search_query_total{$own}[$__rate_interval])"),
+            Panel.by(
+                    "name",
+                    "Documents indexed",
+                    Unit.PER_SECOND,
+                    Panel.rate("elasticsearch_indices_indexing_index_total{$own}")),
+            Panel.by(
+                    "name",
+                    "Time to index a document",
+                    Unit.SECONDS,
+                    "rate(elasticsearch_indices_indexing_index_time_seconds_total{$own}[$__rate_interval])"
+                            + " / rate(elasticsearch_indices_indexing_index_total{$own}[$__rate_interval])"),
+            Panel.by(
+                    "name",
+                    "Rejected tasks",
+                    Unit.PER_SECOND,
+                    Panel.rate("elasticsearch_thread_pool_rejected_count{$own}")),
+            Panel.by(
+                    "name",
+                    "Heap used",
+                    Unit.SHARE,
+                    "elasticsearch_jvm_memory_used_bytes{$own,area=\"heap\"} / "
+                            + "elasticsearch_jvm_memory_max_bytes{$own}"),
+            Panel.by(
+                    "name",
+                    "Time in garbage collection",
+                    Unit.SHARE,
+                    Panel.rate("elasticsearch_jvm_gc_collection_seconds_sum{$own}")));
+
+    private static final String IMAGE = "quay.io/prometheuscommunity/elasticsearch-exporter:v1.10.0";
+    private static final String CA = "/etc/elasticsearch/ca.crt";
+
+    private ElasticsearchSignals() {}
+
+    /** One exporter asks any member about all of them. */
+    static Signals of(Settings settings) {
+        Port http = ElasticsearchPlanner.http(settings);
+        List<String> arguments = new ArrayList<>(List.of(
+                "--es.uri=" + http.name() + "://" + settings.dns().service(settings.name()) + ":" + http.number(),
+                "--es.all"));
+        List<Storage.Files> files = new ArrayList<>();
+        List<Env> env = new ArrayList<>();
+        Env.SecretKey ca = ElasticsearchPlanner.clientNeeds(settings).ca();
+        if (ca != null) {
+            arguments.add("--es.ca=" + CA);
+            files.add(new Storage.Files("ca", CA, Storage.Files.Source.SECRET, ca.secret(), ca.key()));
+            Env.SecretKey own = settings.options().find(ElasticsearchOptions.MONITORING_PASSWORD);
+            env.add(Env.of("ES_USERNAME", own == null ? "elastic" : "remote_monitoring_user"));
+            env.add(new Env("ES_PASSWORD", own == null ? settings.options().get(ElasticsearchOptions.PASSWORD) : own));
+        }
+        return new Signals(
+                "Elasticsearch",
+                ALERTS,
+                PANELS,
+                List.of(Exporter.of("metrics", 9114, IMAGE, arguments, env, files, http)),
+                List.of(),
+                "");
+    }
+}

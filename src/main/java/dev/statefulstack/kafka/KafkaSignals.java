@@ -1,0 +1,75 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.JmxAgent;
+import dev.statefulstack.monitoring.Panel;
+import dev.statefulstack.monitoring.Panel.Unit;
+import dev.statefulstack.monitoring.Signals;
+import java.util.List;
+
+/** Alerts and panels, with the names of templates/kafka/metrics.yaml. Source: Kafka documentation, Operations: Monitoring. */
+final class KafkaSignals {
+    private static final List<Alert> ALERTS = List.of(
+            Alert.critical(
+                    "NoController",
+                    3,
+                    "sum(kafka_controller_kafkacontroller_activecontrollercount{$own}) == 0",
+                    "No controller leads the quorum.",
+                    "Topics cannot change, and partitions of a lost broker get no new leader. More than "
+                            + "half of the controllers must run."),
+            Alert.critical(
+                    "PartitionsOffline",
+                    5,
+                    "max(kafka_controller_kafkacontroller_offlinepartitionscount{$own}) > 0",
+                    "{{ $value }} partitions have no leader.",
+                    "Nobody can read or write them until a broker with their data is back."),
+            Alert.critical(
+                    "WritesRefused",
+                    5,
+                    "sum(kafka_server_replicamanager_underminisrpartitioncount{$own}) > 0",
+                    "{{ $value }} partitions have fewer replicas in sync than min.insync.replicas.",
+                    "Producers with acks=all get errors until the replicas are back."),
+            Alert.warning(
+                            "ReplicasBehind",
+                            10,
+                            "sum(kafka_server_replicamanager_underreplicatedpartitions{$own}) > 0",
+                            "{{ $value }} partitions have replicas that are not in sync.",
+                            "If one more broker stops, they refuse writes.")
+                    .exceptInUpdates());
+
+    private static final List<Panel> PANELS = List.of(
+            Panel.ofPods(
+                    "Messages in",
+                    Unit.PER_SECOND,
+                    Panel.rate("kafka_server_brokertopicmetrics_messagesin_total{$own,topic=\"\"}")),
+            Panel.ofPods(
+                    "Bytes in",
+                    Unit.BYTES_PER_SECOND,
+                    Panel.rate("kafka_server_brokertopicmetrics_bytesin_total{$own,topic=\"\"}")),
+            Panel.ofPods(
+                    "Bytes out",
+                    Unit.BYTES_PER_SECOND,
+                    Panel.rate("kafka_server_brokertopicmetrics_bytesout_total{$own,topic=\"\"}")),
+            Panel.ofPods(
+                    "Under-replicated partitions",
+                    Unit.NUMBER,
+                    "kafka_server_replicamanager_underreplicatedpartitions{$own}"),
+            Panel.ofPods(
+                    "Offline partitions", Unit.NUMBER, "kafka_controller_kafkacontroller_offlinepartitionscount{$own}"),
+            Panel.ofPods(
+                    "Active controller", Unit.NUMBER, "kafka_controller_kafkacontroller_activecontrollercount{$own}"),
+            Panel.ofPods("Leaders of partitions", Unit.NUMBER, "kafka_server_replicamanager_leadercount{$own}"),
+            Panel.ofPods(
+                    "Time of a write, 99th percentile",
+                    Unit.MILLISECONDS,
+                    "kafka_network_requestmetrics_totaltimems{$own,request=\"Produce\",quantile=\"0.99\"}"),
+            Panel.ofPods(
+                    "Network threads idle",
+                    Unit.SHARE,
+                    "kafka_network_socketserver_networkprocessoravgidle_percent{$own}"),
+            JmxAgent.HEAP);
+
+    static final Signals ALL = new Signals("Kafka", ALERTS, PANELS);
+
+    private KafkaSignals() {}
+}

@@ -1,0 +1,88 @@
+package dev.statefulstack.monitoring;
+
+import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.plan.Dns;
+import dev.statefulstack.plan.Exporter;
+import dev.statefulstack.plan.Monitor;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.plan.Task;
+import dev.statefulstack.plan.Template;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the servers for their certificates, as a client does. So it also sees those that nobody renews, and a renewed one that a server
+ * has not read.
+ */
+final class CertificateProbe {
+    /** Source: prometheus/blackbox_exporter v0.28.0 README.md, Dockerfile. */
+    private static final String IMAGE = "quay.io/prometheus/blackbox-exporter:v0.28.0";
+
+    private static final String PURPOSE = "tls-probe";
+    private static final String FOLDER = "/etc/tls-probe";
+    private static final String FILE = "modules.yaml";
+
+    /** Each question goes to one member, so the answers of some minutes are needed. */
+    static final Alert ALERT = Alert.warning(
+            "CertificateEndsSoon",
+            15,
+            "min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{$own}[15m])) - time() < 7 * 86400",
+            "A server shows a certificate with less than 7 days left.",
+            "Clients will refuse it. Renew it in its Secret. If the Secret has a new one already, restart the pods.");
+
+    private final Plan plan;
+    private final String service;
+    private final Port port;
+
+    private CertificateProbe(Plan plan, String service, Port port) {
+        this.plan = plan;
+        this.service = service;
+        this.port = port;
+    }
+
+    /** For the first port for clients that has TLS; null where none has. */
+    static @Nullable CertificateProbe of(Plan plan, Predicate<Port> hasTls) {
+        for (ServicePlan access : plan.parts().accesses()) {
+            for (Port port : access.ports()) {
+                if (access.kind() == ServicePlan.Kind.CLIENTS && hasTls.test(port)) {
+                    return new CertificateProbe(plan, access.name(), port);
+                }
+            }
+        }
+        return null;
+    }
+
+    Exporter exporter() {
+        return Exporter.of(
+                PURPOSE,
+                9115,
+                IMAGE,
+                List.of("--config.file=" + FOLDER + "/" + FILE),
+                List.of(),
+                List.of(new Storage.Files("modules", FOLDER, Storage.Files.Source.CONFIG_MAP, name())),
+                port);
+    }
+
+    Monitor.Endpoint endpoint() {
+        return new Monitor.Endpoint(PURPOSE, new Dns(plan.site()).service(service) + ":" + port.number());
+    }
+
+    ConfigData config(String beforeTls) {
+        String text = Template.load("monitoring/tls-probe.yaml")
+                .fill(
+                        "module",
+                        Monitor.Endpoint.MODULE,
+                        "start",
+                        beforeTls.isEmpty() ? "tls: true" : "query_response: [" + beforeTls + ", {starttls: true}]");
+        return new ConfigData(name(), Collections.singletonMap(FILE, text));
+    }
+
+    private String name() {
+        return Task.name(plan.labels().stack(), PURPOSE);
+    }
+}

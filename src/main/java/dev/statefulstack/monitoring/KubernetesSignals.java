@@ -1,0 +1,137 @@
+package dev.statefulstack.monitoring;
+
+import dev.statefulstack.plan.Group;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Safeguards;
+import dev.statefulstack.plan.Storage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What kube-state-metrics and the kubelets say of any stack. */
+final class KubernetesSignals {
+    /** Longer than a member may take to stop. */
+    private static final int MINUTES_BETWEEN_NEW_PODS = 15;
+
+    private final String namespace;
+    private final List<String> sets = new ArrayList<>();
+    private final List<String> deployments = new ArrayList<>();
+    private final List<String> pods = new ArrayList<>();
+    private final List<String> claims = new ArrayList<>();
+    private final List<String> budgets = new ArrayList<>();
+
+    KubernetesSignals(Plan plan) {
+        namespace = plan.site().namespace();
+        for (Group group : plan.groups()) {
+            String name = group.identity().group();
+            if (group.kind() == Group.Kind.STATEFUL) {
+                sets.add(name);
+                pods.add(name + "-[0-9]+");
+            } else {
+                deployments.add(name);
+                pods.add(name + "-[^-]+-[^-]{5}");
+            }
+            for (Storage.Claim claim : group.storage().claims()) {
+                claims.add(claim.name() + "-" + name + "-[0-9]+");
+            }
+        }
+        for (Safeguards guard : plan.parts().guards()) {
+            if (plan.hasBudget(guard)) {
+                budgets.add(guard.name());
+            }
+        }
+    }
+
+    /** The labels of what is in the stack's namespace and has one of the names. These are DNS labels, so nothing needs an escape. */
+    String select(String label, List<String> names) {
+        return "namespace=\"" + namespace + "\"," + label + "=~\"" + String.join("|", names) + "\"";
+    }
+
+    /** The query, without an answer while members are replaced. */
+    String exceptInUpdates(String query) {
+        return "(" + query + ")\nunless on () (time() - kube_pod_created{" + select("pod", pods) + "} < "
+                + MINUTES_BETWEEN_NEW_PODS + " * 60)";
+    }
+
+    /**
+ * Those that fit the stack.
+ *
+ * @param isScraped whether it has metrics of its own
+ * @param isProbed whether its certificate is read
+ */
+ List<Alert> alerts(boolean isScraped, boolean isProbed) {
+        String set = "{{ $labels.statefulset }}{{ $labels.deployment }}";
+        String wanted = ofWorkloads("kube_statefulset_replicas", "kube_deployment_spec_replicas");
+        List<Alert> alerts = new ArrayList<>();
+        alerts.add(Alert.critical(
+                "Down",
+                5,
+                ready() + " == 0\nand " + wanted + " > 0",
+                "No pod of " + set + " is ready.",
+                "Its clients get no answer."));
+        alerts.add(Alert.warning(
+                        "MembersMissing",
+                        5,
+                        "(" + ready() + " > 0)\n< " + wanted,
+                        "Some pods of " + set + " are not ready.",
+                        "One more failure can stop writes or lose data.")
+                .exceptInUpdates());
+        alerts.add(
+                Alert.warning(
+                        "MetricsMissing",
+                        15,
+                        (isProbed ? "probe_success{$own} == 0\nor " : "") + (isScraped ? "up{$own} == 0\nor absent(up{$own})\nor on () " : "") + "absent(" + wanted + ")",
+                        "Prometheus gets no metrics of a pod, or none of kube-state-metrics.",
+                        "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace."));
+        if (!claims.isEmpty()) {
+            alerts.add(
+                    Alert.warning(
+                            "DiskFullSoon",
+                            30,
+                            free() + " < 0.1\nor " + free() + " < 0.4\nand predict_linear(" + volume("available")
+                                    + "[6h], 86400) < 0",
+                            "The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day.",
+                            "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps."));
+        }
+        if (!budgets.isEmpty()) {
+            String labels = "{" + select("poddisruptionbudget", budgets) + "}";
+            alerts.add(Alert.warning(
+                            "DrainsBlocked",
+                            60,
+                            "kube_poddisruptionbudget_status_pod_disruptions_allowed" + labels
+                                    + " == 0\nand kube_poddisruptionbudget_status_expected_pods" + labels + " > 0",
+                            "The budget {{ $labels.poddisruptionbudget }} lets no pod go.",
+                            "Drains and upgrades of nodes wait until all pods are ready.")
+                    .exceptInUpdates());
+        }
+        return alerts;
+    }
+
+    List<Panel> panels() {
+        List<Panel> panels = new ArrayList<>();
+        panels.add(new Panel("Pods ready", Panel.Unit.NUMBER, "{{statefulset}}{{deployment}}", ready()));
+        if (!claims.isEmpty()) {
+            panels.add(new Panel("Disk used", Panel.Unit.SHARE, "{{persistentvolumeclaim}}", "1 - " + free()));
+        }
+        return panels;
+    }
+
+    private String ready() {
+        return ofWorkloads("kube_statefulset_status_replicas_ready", "kube_deployment_status_replicas_ready");
+    }
+
+    private String ofWorkloads(String ofSet, String ofDeployment) {
+        String stateful = ofSet + "{" + select("statefulset", sets) + "}";
+        String stateless = ofDeployment + "{" + select("deployment", deployments) + "}";
+        return deployments.isEmpty()
+                ? stateful
+                : sets.isEmpty() ? stateless : "(" + stateful + " or " + stateless + ")";
+    }
+
+    private String free() {
+        return volume("available") + "\n/ " + volume("capacity");
+    }
+
+    private String volume(String what) {
+        return "kubelet_volume_stats_" + what + "_bytes{" + select("persistentvolumeclaim", claims) + "}";
+    }
+}

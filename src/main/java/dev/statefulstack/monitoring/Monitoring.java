@@ -1,0 +1,156 @@
+package dev.statefulstack.monitoring;
+
+import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.plan.Exporter;
+import dev.statefulstack.plan.Monitor;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.plan.Watcher;
+import dev.statefulstack.yaml.Json;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The monitoring of one stack: what its system says, and what is the same for all. */
+public final class Monitoring {
+    private final Plan plan;
+    private final Watcher watcher;
+    private final Signals signals;
+    private final KubernetesSignals kubernetes;
+    private final List<Exporter> exporters;
+    private final Set<Monitor.Endpoint> endpoints = new LinkedHashSet<>();
+    private final Set<String> services = new LinkedHashSet<>();
+    private final List<Alert> alerts = new ArrayList<>();
+    private final @Nullable CertificateProbe probe;
+
+    /** {@code hasTls} is asked of ports for clients. */
+    public Monitoring(Plan plan, Watcher watcher, Signals signals, Predicate<Port> hasTls) {
+        this.plan = plan;
+        this.watcher = watcher;
+        this.signals = signals;
+        kubernetes = new KubernetesSignals(plan);
+        exporters = new ArrayList<>(signals.exporters());
+        probe = CertificateProbe.of(plan, hasTls);
+
+        List<ServicePlan> accesses = new ArrayList<>(plan.parts().accesses());
+        exporters.forEach(exporter -> accesses.add(exporter.access(plan.labels().stack())));
+        for (ServicePlan access : accesses) {
+            for (Port port : access.ports()) {
+                if (port.role() == Port.Role.METRICS || signals.ports().contains(port.name())) {
+                    endpoints.add(new Monitor.Endpoint(port.name(), null));
+                    services.add(access.name());
+                }
+            }
+        }
+        alerts.addAll(kubernetes.alerts(!services.isEmpty(), probe != null));
+        if (probe != null) {
+            Exporter prober = probe.exporter();
+            exporters.add(prober);
+            endpoints.add(probe.endpoint());
+            services.add(prober.access(plan.labels().stack()).name());
+            alerts.add(CertificateProbe.ALERT);
+        }
+        alerts.addAll(signals.alerts());
+    }
+
+    /** The names of all alerts, also of those that the user leaves out. */
+    public List<String> alertNames() {
+        return alerts.stream().map(this::name).toList();
+    }
+
+    /** Whether one of the alerts is called so, with or without the name of the system. */
+    public boolean hasAlert(String name) {
+        return alerts.stream().anyMatch(alert -> isCalled(alert, name));
+    }
+
+    /** The plan with all of it. */
+    public Plan plan() {
+        // An option of the system may have asked for a monitor too.
+        Set<String> scrapers = new TreeSet<>(watcher.namespaces());
+        Map<String, String> labels = new TreeMap<>(watcher.labels());
+        boolean hasOperator = watcher.hasOperator();
+        for (Monitor earlier : plan.parts().monitors()) {
+            scrapers.addAll(earlier.scrapers());
+            if (earlier.labels() != null) {
+                labels.putAll(earlier.labels());
+                hasOperator = true;
+            }
+        }
+        Monitor monitor = new Monitor(
+                List.copyOf(endpoints), exporters, List.copyOf(scrapers), hasOperator ? labels : null, ruleGroups());
+
+        List<ConfigData> configs = new ArrayList<>();
+        if (probe != null) {
+            configs.add(probe.config(signals.beforeTls()));
+        }
+        if (!watcher.hasOperator()) {
+            configs.add(ByHand.of(plan, monitor, List.copyOf(services)));
+        }
+        if (watcher.hasDashboard() && !signals.panels().isEmpty()) {
+            List<Panel> panels = new ArrayList<>(kubernetes.panels());
+            panels.addAll(signals.panels());
+            configs.add(Dashboard.of(plan, signals.title(), panels, own()));
+        }
+        return plan.withMonitor(monitor, configs);
+    }
+
+    /** By Service, not by job: two stacks that take over one release have the same job. */
+    private String own() {
+        return kubernetes.select("service", List.copyOf(services));
+    }
+
+    private List<Object> ruleGroups() {
+        List<Object> rules = new ArrayList<>();
+        for (Alert alert : alerts) {
+            if (watcher.leftOut().stream().noneMatch(name -> isCalled(alert, name))) {
+                rules.add(rule(alert));
+            }
+        }
+        return rules.isEmpty() ? List.of() : List.of(Json.object("name", id(), "rules", rules));
+    }
+
+    private Object rule(Alert alert) {
+        String namespace = plan.site().namespace();
+        String query = alert.query().replace(Signals.OWN, own());
+        Map<String, String> labels = new TreeMap<>();
+        labels.put("namespace", namespace);
+        labels.put("stack", plan.labels().stack());
+        labels.put("severity", alert.severity());
+        // Prometheus reads each value as a template.
+        watcher.alertLabels().forEach((name, value) -> labels.put(name, value.replaceAll("\\{\\{+", "{{ \"$0\" }}")));
+        return Json.object(
+                "alert",
+                name(alert),
+                "expr",
+                alert.isNormalInUpdates() ? kubernetes.exceptInUpdates(query) : query,
+                "for",
+                alert.minutes() + "m",
+                "labels",
+                labels,
+                "annotations",
+                Json.object(
+                        "summary",
+                        id() + ": " + alert.means(),
+                        "description",
+                        alert.next() + " To look: statefulstack doctor -n " + namespace + " --ask-servers"));
+    }
+
+    private String id() {
+        return plan.site().namespace() + "/" + plan.labels().stack();
+    }
+
+    private String name(Alert alert) {
+        return signals.title() + alert.name();
+    }
+
+    private boolean isCalled(Alert alert, String name) {
+        return name.equals(alert.name()) || name.equals(name(alert));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.statefulstack.rabbitmq;
+
+import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.Panel;
+import dev.statefulstack.monitoring.Panel.Unit;
+import dev.statefulstack.monitoring.Signals;
+import java.util.List;
+
+/** Alerts and panels for the server's own metrics. Source: RabbitMQ documentation, Monitoring. */
+final class RabbitMqSignals {
+    private static final List<Alert> ALERTS = List.of(
+            Alert.critical(
+                    "MemoryAlarm",
+                    2,
+                    "rabbitmq_alarms_memory_used_watermark{$own} == 1",
+                    "{{ $labels.pod }} uses too much memory.",
+                    "All nodes block their publishers. Let consumers empty the queues, or raise " + ".memory(...)."),
+            Alert.critical(
+                    "DiskAlarm",
+                    2,
+                    "rabbitmq_alarms_free_disk_space_watermark{$own} == 1",
+                    "{{ $labels.pod }} has too little free disk.",
+                    "All nodes block their publishers. Let consumers empty the queues, or raise " + ".storage(...)."),
+            Alert.warning(
+                            "NodesApart",
+                            5,
+                            "rabbitmq_unreachable_cluster_peers_count{$own} > 0",
+                            "{{ $labels.pod }} cannot reach {{ $value }} other nodes.",
+                            "Quorum queues stop when half of their nodes are away.")
+                    .exceptInUpdates());
+
+    private static final List<Panel> PANELS = List.of(
+            Panel.ofPods("Messages ready", Unit.NUMBER, "rabbitmq_queue_messages_ready{$own}"),
+            Panel.ofPods("Messages not acknowledged", Unit.NUMBER, "rabbitmq_queue_messages_unacked{$own}"),
+            Panel.ofPods(
+                    "Messages published", Unit.PER_SECOND, Panel.rate("rabbitmq_global_messages_received_total{$own}")),
+            Panel.ofPods(
+                    "Messages delivered",
+                    Unit.PER_SECOND,
+                    Panel.rate("rabbitmq_global_messages_delivered_total{$own}")),
+            Panel.ofPods(
+                    "Messages dropped without a route",
+                    Unit.PER_SECOND,
+                    Panel.rate("rabbitmq_global_messages_unroutable_dropped_total{$own}")),
+            Panel.ofPods("Connections", Unit.NUMBER, "rabbitmq_connections{$own}"),
+            Panel.ofPods("Consumers", Unit.NUMBER, "rabbitmq_consumers{$own}"),
+            Panel.ofPods("Queues", Unit.NUMBER, "rabbitmq_queues{$own}"),
+            Panel.ofPods(
+                    "Memory used, of what sets off the alarm",
+                    Unit.SHARE,
+                    "rabbitmq_process_resident_memory_bytes{$own} / " + "rabbitmq_resident_memory_limit_bytes{$own}"),
+            Panel.ofPods(
+                    "Disk left before the alarm",
+                    Unit.BYTES,
+                    "rabbitmq_disk_space_available_bytes{$own} - "
+                            + "rabbitmq_disk_space_available_limit_bytes{$own}"));
+
+    static final Signals ALL = new Signals("RabbitMQ", ALERTS, PANELS);
+
+    private RabbitMqSignals() {}
+}

@@ -1,0 +1,36 @@
+package dev.statefulstack.rules;
+
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.tree.MapNode;
+import java.util.List;
+import java.util.Map;
+
+/** Selectors of labels, with their expressions. */
+final class Selectors {
+    private Selectors() {}
+
+    /** What {@code spec.selector} requires and the labels don't have; empty where it selects them, as an empty selector does. */
+    static String unmet(Document document, Map<String, String> labels) {
+        for (MapNode wanted : Nodes.maps(document.root(), "spec", "selector", "matchExpressions")) {
+            String key = Nodes.text(wanted, "key");
+            String operator = Nodes.text(wanted, "operator");
+            List<String> values =
+                    Nodes.items(wanted, "values").stream().map(Nodes::text).toList();
+            String label = labels.get(key);
+            boolean listed = label != null && values.contains(label);
+            boolean holds = switch (operator) {
+                case "In" -> listed;
+                case "NotIn" -> !listed;
+                case "Exists" -> label != null;
+                case "DoesNotExist" -> label == null;
+                default -> true;
+            };
+            if (!holds) {
+                return key + " " + operator + (values.isEmpty() ? "" : " " + values);
+            }
+        }
+        Map<String, String> required = Nodes.strings(document.root(), "spec", "selector", "matchLabels");
+        return labels.entrySet().containsAll(required.entrySet()) ? "" : required.toString();
+    }
+}

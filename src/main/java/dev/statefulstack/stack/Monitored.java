@@ -1,0 +1,38 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.check.Report;
+import dev.statefulstack.monitoring.Monitoring;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Watcher;
+import java.util.Objects;
+
+/** Adds the monitoring to a plan, and tells what the user said about it in vain. */
+final class Monitored extends ChecksBase {
+    private Monitored(Settings settings, Report report) {
+        super(settings, report);
+    }
+
+    static Plan plan(StackBase<?> stack, Plan plan, Watcher watcher, Settings settings, Report report) {
+        Monitoring monitoring = new Monitoring(
+                plan,
+                watcher,
+                stack.signals(settings),
+                port -> stack.clientNeeds(settings, port).encrypted());
+        new Monitored(settings, report).check(watcher, monitoring);
+        return monitoring.plan();
+    }
+
+    private void check(Watcher watcher, Monitoring monitoring) {
+        Setting<?> said = Objects.requireNonNull(settings.monitoring());
+        for (String name : watcher.leftOut()) {
+            // An environment may name the alerts of its other stacks.
+            if (!said.isShared() && !monitoring.hasAlert(name)) {
+                add(
+                        NO_EFFECT,
+                        said,
+                        "the stack has no alert '" + name + "'",
+                        "name one of " + String.join(", ", monitoring.alertNames()));
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.statefulstack.valkey;
+
+import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.Panel;
+import dev.statefulstack.monitoring.Panel.Unit;
+import dev.statefulstack.monitoring.Signals;
+import java.util.List;
+
+/** Alerts and panels for the exporters, each of which has the number of its server. Source: oliver006/redis_exporter v1.86.0. */
+final class ValkeySignals {
+    private static final List<Alert> ALERTS = List.of(
+            Alert.critical(
+                    "NoPrimary",
+                    3,
+                    "count(redis_up{$own})\nunless on () redis_instance_info{$own,role=\"master\"}",
+                    "No server answers as the primary.",
+                    "Clients cannot write. Two Sentinels must run to choose a new one."),
+            Alert.warning(
+                            "ReplicaCutOff",
+                            5,
+                            "min by (pod) (redis_master_link_up{$own}) == 0",
+                            "The server of {{ $labels.pod }} gets nothing from the primary.",
+                            "Its data grows old, and it cannot take over without a loss.")
+                    .exceptInUpdates(),
+
+            // A cache is meant to be full.
+            Alert.warning(
+                    "MemoryNearlyUsed",
+                    5,
+                    "redis_memory_used_bytes{$own} / (redis_memory_max_bytes{$own} > 0) > 0.9\nand on (pod)"
+                            + " redis_instance_info{$own,maxmemory_policy=\"noeviction\"}",
+                    "The server of {{ $labels.pod }} uses more than 90% of maxmemory.",
+                    "At the limit, it refuses writes. Delete keys, or raise .memory(...)."),
+            Alert.critical(
+                    "ConnectionsRefused",
+                    2,
+                    "increase(redis_rejected_connections_total{$own}[5m]) > 0",
+                    "The server of {{ $labels.pod }} has reached maxclients.",
+                    "New clients get errors. Look for one that does not close its connections."));
+
+    private static final List<Panel> PANELS = List.of(
+            Panel.ofPods("Commands", Unit.PER_SECOND, Panel.rate("redis_commands_processed_total{$own}")),
+            Panel.ofPods("Time in commands", Unit.SHARE, Panel.rate("redis_commands_duration_seconds_total{$own}")),
+            Panel.ofPods(
+                    "Memory used, of maxmemory",
+                    Unit.SHARE,
+                    "redis_memory_used_bytes{$own} / (redis_memory_max_bytes{$own} > 0)"),
+            Panel.ofPods("Clients", Unit.NUMBER, "redis_connected_clients{$own}"),
+            Panel.ofPods("Replicas", Unit.NUMBER, "redis_connected_slaves{$own}"),
+            Panel.ofPods("Keys", Unit.NUMBER, "redis_db_keys{$own}"),
+            Panel.ofPods("Hits", Unit.PER_SECOND, Panel.rate("redis_keyspace_hits_total{$own}")),
+            Panel.ofPods("Misses", Unit.PER_SECOND, Panel.rate("redis_keyspace_misses_total{$own}")),
+            Panel.ofPods("Keys evicted", Unit.PER_SECOND, Panel.rate("redis_evicted_keys_total{$own}")),
+            Panel.ofPods("Bytes out", Unit.BYTES_PER_SECOND, Panel.rate("redis_net_output_bytes_total{$own}")));
+
+    static final String EXPORTER = "oliver006/redis_exporter:v1.86.0";
+
+    private ValkeySignals() {}
+
+    static Signals of(String system) {
+        return new Signals(system.equals("redis") ? "Redis" : "Valkey", ALERTS, PANELS);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.statefulstack.zookeeper;
+
+import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.Panel;
+import dev.statefulstack.monitoring.Panel.Unit;
+import dev.statefulstack.monitoring.Signals;
+import java.util.List;
+
+/** Alerts and panels for the server's own metrics, whose names have no prefix. Source: ZooKeeper Monitor Guide. */
+final class ZooKeeperSignals {
+    private static final List<Alert> ALERTS = List.of(
+            // Only a leader counts followers.
+            Alert.critical(
+                    "NoLeader",
+                    3,
+                    "count(up{$own} == 1)\nunless on () synced_followers{$own}",
+                    "No server leads the ensemble.",
+                    "Clients can neither read nor write. More than half of the servers must run."),
+            Alert.warning(
+                            "FollowersBehind",
+                            5,
+                            "max(synced_followers{$own}) + 1 < max(quorum_size{$own})",
+                            "Some servers do not follow the leader.",
+                            "With one more failure, the ensemble can lose its majority.")
+                    .exceptInUpdates());
+
+    private static final List<Panel> PANELS = List.of(
+            Panel.ofPods("Followers in sync", Unit.NUMBER, "synced_followers{$own}"),
+            Panel.ofPods("Requests", Unit.PER_SECOND, Panel.rate("packets_received{$own}")),
+            Panel.ofPods("Requests that wait", Unit.NUMBER, "outstanding_requests{$own}"),
+            Panel.ofPods(
+                    "Time of a read",
+                    Unit.MILLISECONDS,
+                    "rate(readlatency_sum{$own}[$__rate_interval]) / "
+                            + "rate(readlatency_count{$own}[$__rate_interval])"),
+            Panel.ofPods(
+                    "Time of a write",
+                    Unit.MILLISECONDS,
+                    "rate(updatelatency_sum{$own}[$__rate_interval]) / "
+                            + "rate(updatelatency_count{$own}[$__rate_interval])"),
+            Panel.ofPods(
+                    "Time of an fsync",
+                    Unit.MILLISECONDS,
+                    "rate(fsynctime_sum{$own}[$__rate_interval]) / " + "rate(fsynctime_count{$own}[$__rate_interval])"),
+            Panel.ofPods("Connections", Unit.NUMBER, "num_alive_connections{$own}"),
+            Panel.ofPods("Znodes", Unit.NUMBER, "znode_count{$own}"),
+            Panel.ofPods("Watches", Unit.NUMBER, "watch_count{$own}"),
+            Panel.ofPods("Size of the data", Unit.BYTES, "approximate_data_size{$own}"));
+
+    static final Signals ALL = new Signals("ZooKeeper", ALERTS, PANELS);
+
+    private ZooKeeperSignals() {}
+}

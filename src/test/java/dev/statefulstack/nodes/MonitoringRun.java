@@ -1,0 +1,174 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import dev.statefulstack.plan.Prometheus;
+import java.util.Set;
+import dev.statefulstack.stack.StackBase;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import dev.statefulstack.boot.Field;
+import dev.statefulstack.boot.Manifests;
+import java.nio.file.Files;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * A stack that a real Prometheus watches, with the texts that users paste.
+ *
+ * <p>Prometheus has each rule twice: as it is, and as a quick one that does not wait and looks back for seconds only. The first may never
+ * fire while all is well. The second shows in a minute what the first would in an hour.
+ */
+final class MonitoringRun implements AutoCloseable {
+    private static final String IN_POD = "kubectl -n monitoring exec prometheus -c prometheus -- ";
+    private static final String END = "kubectl -n monitoring delete pod prometheus --ignore-not-found\n";
+    private static final String UNCORDON = "kubectl uncordon -l kubernetes.io/os\n";
+    private static final Pattern SELECTOR = Pattern.compile("\\w+\\{[^}]*}");
+
+    /** One test causes these for all systems. */
+    private static final List<String> OF_ALL = List.of("Down", "MembersMissing", "MetricsMissing", "DiskFullSoon", "DrainsBlocked", "CertificateEndsSoon");
+
+    final Scenario scenario;
+    private final Set<String> unseen = new TreeSet<>();
+    private final Set<String> queries = new TreeSet<>();
+    private String title = "";
+    private String address = "";
+
+    /** Other claims are folders of the machine's disk, which may be nearly full. */
+    private String ownDisk = "";
+
+    MonitoringRun(String system) throws IOException {
+        scenario = new Scenario(system, "monitoring");
+    }
+
+    /** Starts both, and waits until even the quick rules are silent. */
+    void start(StackBase<?> stack) throws IOException {
+        String yaml = stack.namespace("production").monitoring(Prometheus.withoutOperator()).yaml();
+        Map<String, String> files = new TreeMap<>();
+        Manifests.read(yaml).all("ConfigMap").forEach(map -> files.putAll(map.get("data").textEntries()));
+        String rules = files.get("rules.yaml");
+        Field dashboard = json(files.get("production." + stack.name() + ".json"));
+        title = dashboard.get("title").text().replaceFirst(" .*", "");
+        for (Field panel : dashboard.get("panels").items()) {
+            queries.add(panel.get("targets").items().get(0).get("expr").text().replace("$__rate_interval", "1m"));
+        }
+        for (Field rule : Manifests.read(rules).documents().get(0).get("groups").items().get(0).get("rules").items()) {
+            unseen.add(rule.get("alert").text().substring(title.length()));
+            // Without the count in the pattern of a Deployment's pods, whose brace would end the labels.
+            SELECTOR.matcher(rule.get("expr").text().replace("{5}", "+")).results().forEach(found -> queries.add(found.group()));
+        }
+        scenario.file("scrape.yaml", files.get("scrape.yaml"));
+        scenario.file("rules.yaml", rules);
+        scenario.file("quick.yaml", rules.replace("alert: " + title, "alert: Quick").replaceAll("for: \\d+m", "for: 0s")
+                .replaceAll("\\[\\d+m]", "[40s]").replaceAll("\\[\\d+h]", "[3m]").replace("< 15 * 60", "< 0"));
+        scenario.type(END + "sed \"s|FOLDER|$PWD|\" " + resource("prometheus.yaml", "pod.yaml") + " | kubectl apply -f -");
+        scenario.start(yaml);
+        scenario.type("kubectl -n monitoring wait pod/prometheus --for=condition=Ready --timeout=10m\n" + IN_POD + "promtool check config --lint-fatal prometheus.yaml");
+        address = scenario.type("kubectl -n monitoring get pod prometheus -o jsonpath={.status.podIP}");
+        scenario.eventually("the rules have seen the servers", () -> assertThat(query("up{namespace=\"production\"} offset 5s == 1")).isNotEmpty());
+        isSilent();
+    }
+
+    /** Copies files to Prometheus' folder, and returns the name of the last. */
+    private String resource(String... names) throws IOException {
+        for (String name : names) {
+            scenario.file(name, Files.readString(Path.of("src/test/resources/monitoring", name)));
+        }
+        return names[names.length - 1];
+    }
+
+    void promtoolTest(String file) throws IOException {
+        scenario.type(IN_POD + "promtool test rules " + resource(file));
+    }
+
+    /** Each panel, and each metric that a rule names. */
+    void everyQueryHasData() {
+        scenario.eventually("every query has data", () -> {
+            queries.removeIf(query -> !query(query).isEmpty());
+            assertThat(queries).isEmpty();
+        });
+    }
+
+    /** No rule as users get it fires while all pods are replaced. */
+    void anUpdateIsSilent(String set) {
+        long begin = System.nanoTime();
+        scenario.type("kubectl -n production rollout restart statefulset/" + set + "\nkubectl -n production rollout status statefulset/" + set);
+        isSilent();
+        long seconds = (System.nanoTime() - begin) / 1_000_000_000;
+        assertThat(query("count_over_time(ALERTS{alertname=~\"" + title + ".*\",alertstate=\"firing\"}[" + seconds + "s])")).isEmpty();
+    }
+
+    /** Runs a command in the first container of a pod. */
+    String in(String pod, String command) {
+        return scenario.type("kubectl -n production exec " + pod + " -- " + command);
+    }
+
+    /** The pods end, and no node takes them until {@link #allComeBack}. */
+    void stop(String pods) {
+        scenario.type("kubectl cordon -l kubernetes.io/os\nkubectl -n production delete pod --grace-period=1 " + pods);
+    }
+
+    void allComeBack() {
+        scenario.type(UNCORDON);
+        isSilent();
+    }
+
+    /** Gives the claim of a stopped pod an empty disk of 100 MB. */
+    void smallDisk(String claim) {
+        scenario.type("volume=$(kubectl -n production get pvc " + claim + " -o jsonpath={.spec.volumeName})\n"
+                + "mount -t tmpfs -o size=100M disk \"$(kubectl get pv $volume -o jsonpath={.spec.local.path})\"");
+        ownDisk = claim;
+    }
+
+    void fires(String... alerts) {
+        firesWhile(() -> {}, alerts);
+    }
+
+    /** For what is counted: the cause is repeated. */
+    void firesWhile(Runnable cause, String... alerts) {
+        scenario.eventually("these fire: " + List.of(alerts), () -> {
+            cause.run();
+            assertThat(firing()).contains(alerts);
+        });
+        assertThat(get("alerts")).doesNotContain("<error", "<no value>");
+        unseen.removeAll(List.of(alerts));
+        System.out.println(title + " with Prometheus: fired " + List.of(alerts));
+    }
+
+    void isSilent() {
+        scenario.eventually("no alert fires", () -> assertThat(firing()).isEmpty());
+        assertThat(get("rules")).doesNotContain("\"health\":\"err\"");
+    }
+
+    /** A new alert needs a cause in its system's test. */
+    void eachOwnAlertHasFired() {
+        assertThat(unseen).isSubsetOf(OF_ALL);
+    }
+
+    private List<String> firing() {
+        return query("ALERTS{alertname=~\"Quick.*\",persistentvolumeclaim=~\"|" + ownDisk + "\"}").stream()
+                .map(alert -> alert.get("metric", "alertname").text().substring("Quick".length())).toList();
+    }
+
+    private List<Field> query(String query) {
+        return json(get("query --data-urlencode 'query=" + query + "'")).get("data", "result").items();
+    }
+
+    private String get(String request) {
+        return scenario.type("curl -sS --fail-with-body --noproxy '*' -m 60 http://" + address + ":9090/api/v1/" + request);
+    }
+
+    private static Field json(String text) {
+        return new Field(new ObjectMapper().readValue(text, Map.class));
+    }
+
+    @Override
+    public void close() {
+        try (scenario) {
+            scenario.type(UNCORDON + END);
+        }
+    }
+}
