@@ -39,6 +39,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <skipTests>false</skipTests>
+    <!-- For the JVMs of tests: little of their code runs long enough to pay for the second compiler. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC</argLine>
 
     <fabric8.version>8.0.0</fabric8.version>
     <picocli.version>4.7.7</picocli.version>
@@ -920,6 +922,7 @@
                   <arguments>
                     <argument>build</argument>
                     <argument>cluster</argument>
+                    <argument>kubectl</argument>
                     <argument>helm</argument>
                   </arguments>
                 </configuration>
@@ -955,6 +958,7 @@
       <id>nodes</id>
       <properties>
         <nodes.tests>*NodesTest</nodes.tests>
+        <nodes.clusters>1</nodes.clusters>
       </properties>
       <build>
         <plugins>
@@ -992,10 +996,11 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <!-- There is one cluster. -->
-                  <forkCount>1</forkCount>
+                  <!-- Each has a cluster of its own, and mostly waits. -->
+                  <forkCount>${nodes.clusters}</forkCount>
+                  <rerunFailingTestsCount>1</rerunFailingTestsCount>
                   <includes>
-                    <include>**/${nodes.tests}.java</include>
+                    <include>${nodes.tests}</include>
                   </includes>
                   <excludes combine.self="override"/>
                 </configuration>

@@ -1,5 +1,7 @@
 package dev.statefulstack.boot;
 
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangedServersTest {
     private static final Path SCRIPT = Path.of("src/boot/changed.sh").toAbsolutePath();
     private static final String BEFORE = "2020-01-01T00:00:00Z";
-    private static final String ALL = "*BootTest";
+    private static final String ALL = "*";
 
     @TempDir
     Path repository;
@@ -39,16 +41,25 @@ class ChangedServersTest {
         write("README.md", "b");
         commit("");
         List<String> chosen = List.of(changed().split(","));
-        assertThat(chosen).contains("Kafka*BootTest", "EndBootTest", "TakeOverBootTest");
+        assertThat(chosen).contains("Kafka*", "End*", "TakeOver*", "Doctor*");
         // The commit's id chooses one more, which may be Kafka.
-        assertThat(chosen.size()).isBetween(3, 5);
+        assertThat(chosen.size()).isBetween(4, 6);
     }
 
     @Test
-    void kafkaTriesWhatRunsItOnRealNodes() throws IOException, InterruptedException {
-        write("src/nodes/cluster.sh", "b");
+    void anImageStartsItsSystem() throws IOException, InterruptedException {
+        write("src/nodes/images/postgresql.sh", "b");
         commit("");
-        assertThat(changed().split(",")).contains("Kafka*BootTest").hasSizeLessThan(6);
+        assertThat(changed().split(",")).contains("PostgreSql*").hasSizeLessThan(7);
+}
+
+@Test
+void everyTestOfRealServersCanBeChosen() throws IOException {
+ List<String> beginnings = Pattern.compile("([A-Z]\\w+)\\*").matcher(Files.readString(SCRIPT)).results().map(found -> found.group(1)).toList();
+ try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+  assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.matches(".+(Boot|Nodes)Test.java")))
+    .isNotEmpty().allMatch(name -> beginnings.stream().anyMatch(name::startsWith));
+ }
     }
 
     @Test

@@ -98,12 +98,9 @@ public final class ControlPlane {
                   }
                 }
                 """.formatted(dnsPort));
-        program("kubectl", program + " kubectl");
-        program(
-                "helm",
-                bash(Path.of("").toAbsolutePath(), "bash src/kube/programs.sh path helm")
-                        .success()
-                        .strip());
+        for (String client : List.of("kubectl", "helm")) {
+program(client, run("bash src/kube/programs.sh path " + client).success().strip());
+}
 
         // Sockets in the folder instead of ports.
         server(
@@ -182,6 +179,8 @@ public final class ControlPlane {
         environment.put("KUBECONFIG", folder.resolve("kubeconfig").toString());
         environment.put("KUBECACHEDIR", folder.resolve("cache").toString());
         environment.put("KUBERC", "off");
+// Go collects less garbage: the processor is short, and memory is not.
+environment.put("GOGC", "400");
         environment.merge("PATH", folder.resolve("bin").toString(), (path, bin) -> bin + ":" + path);
         return builder;
     }
