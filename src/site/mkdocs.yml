@@ -65,6 +65,7 @@ nav:
       - Check every pull request: ci.md
       - Check what you have: check-what-you-have.md
       - Before production: before-production.md
+      - Monitoring: monitoring.md
       - Day 90: day-90.md
       - Upgrade statefulstack: upgrade.md
       - Find out why it does not work: doctor.md

@@ -1,5 +1,6 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Safeguards;
@@ -22,7 +23,11 @@ final class KubernetesSignals {
     KubernetesSignals(Plan plan) {
         namespace = plan.site().namespace();
         for (Group group : plan.groups()) {
-            String name = group.identity().group();
+            if (Port.withRole(group.ports(), Port.Role.METRICS).equals(group.ports()) && plan.groups().size() > 1) {
+// Exporters are no members: no client misses them.
+continue;
+}
+String name = group.identity().group();
             if (group.kind() == Group.Kind.STATEFUL) {
                 sets.add(name);
                 pods.add(name + "-[0-9]+");

@@ -1,5 +1,7 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.boot.Field;
+import dev.statefulstack.boot.Manifests;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.plan.Prometheus;
@@ -40,7 +42,7 @@ public class MonitoringGoldenTest implements Golden.Cases {
     }
 
     /** One stack of each, without monitoring. */
-    static List<StackBase<?>> systems() {
+    public static List<StackBase<?>> systems() {
         return List.of(
                 StatefulStack.kafka("kafka").namespace("production"),
                 StatefulStack.cassandra("cassandra").namespace("production"),
@@ -53,4 +55,8 @@ public class MonitoringGoldenTest implements Golden.Cases {
                 StatefulStack.rabbitmq("rabbitmq").namespace("production"),
                 StatefulStack.valkey("valkey").namespace("production"));
     }
+
+public static List<Field> alerts(AnyStack stack) {
+return Manifests.read(stack.yaml()).all("PrometheusRule").get(0).get("spec", "groups").items().get(0).get("rules").items();
+}
 }

@@ -1,5 +1,6 @@
 package dev.statefulstack.monitoring;
 
+import static dev.statefulstack.monitoring.MonitoringGoldenTest.alerts;
 import static dev.statefulstack.monitoring.MonitoringGoldenTest.PROMETHEUS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -230,15 +231,6 @@ class MonitoringTest {
         return alerts(stack).stream().map(alert -> alert.get("alert").text());
     }
 
-    private static List<Field> alerts(AnyStack stack) {
-        return all(stack, "PrometheusRule")
-                .get(0)
-                .get("spec", "groups")
-                .items()
-                .get(0)
-                .get("rules")
-                .items();
-    }
 
     private static List<Field> all(AnyStack stack, String kind) {
         return Manifests.read(stack.yaml()).all(kind);

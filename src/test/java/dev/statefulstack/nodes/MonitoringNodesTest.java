@@ -188,7 +188,7 @@ class MonitoringNodesTest {
         try (MonitoringRun run = new MonitoringRun("rabbitmq")) {
             run.scenario.type(SECRET);
             run.start(StatefulStack.rabbitmq("db"));
-            run.in("db-0", "rabbitmqctl eval 'rabbit_amqqueue:declare({resource, <<\"/\">>, queue, <<\"orders\">>}, true, false, [], none, <<\"admin\">>).'");
+            run.scenario.client("amqp").insist("declare", "amqp://admin:first@db", "orders");
             run.everyQueryHasData();
             run.anUpdateIsSilent("db");
 

@@ -1,5 +1,9 @@
 package dev.statefulstack.pages;
 
+import java.util.Comparator;
+import dev.statefulstack.plan.Prometheus;
+import dev.statefulstack.boot.Field;
+import dev.statefulstack.monitoring.MonitoringGoldenTest;
 import dev.statefulstack.Main;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
@@ -55,7 +59,8 @@ final class MadeParts {
                 case "answers" -> methods(about, true);
                 case "defaults" -> defaults();
                 case "versions" -> versions();
-                case "effects" -> effects();
+                case "alerts" -> alerts();
+case "effects" -> effects();
                 case "imports" -> imports();
                 case "goals" -> goals();
                 case "parameters" -> parameters();
@@ -107,6 +112,26 @@ final class MadeParts {
             }
         }
         return table(List.of(answers ? "ask" : "option", answers ? "answer" : "what it does"), rows);
+    }
+
+    /** Those that several systems have stand once, and first. */
+    private static String alerts() {
+        Map<List<String>, List<String>> systems = new LinkedHashMap<>();
+        for (StackBase<?> stack : MonitoringGoldenTest.systems()) {
+            List<Field> alerts = MonitoringGoldenTest.alerts(stack.monitoring(Prometheus.operator()));
+            String system = alerts.get(0).get("alert").text().replaceFirst("Down$", "");
+            for (Field alert : alerts) {
+                String means = alert.get("annotations", "summary").text().replaceFirst("^\\S+ ", "")
+                        .replace("{{ $value }}", "N").replace("{{ $labels.pod }}", "POD").replaceAll("\\{\\{.*}}", "NAME");
+                List<String> row = List.of(alert.get("alert").text().substring(system.length()), alert.get("labels", "severity").text(),
+                        alert.get("for").text() + (alert.get("expr").text().contains("kube_pod_created") ? " \\*" : ""), means);
+                systems.computeIfAbsent(row, first -> new ArrayList<>()).add(system);
+            }
+        }
+        List<List<String>> rows = new ArrayList<>();
+        systems.forEach((row, names) -> rows.add(List.of("`" + (names.size() > 1 ? "…" : names.get(0)) + row.get(0) + "`", row.get(1), row.get(2), row.get(3))));
+        rows.sort(Comparator.comparing(row -> !row.get(0).contains("…")));
+        return table(List.of("alert", "severity", "after", "what it means"), rows);
     }
 
     // ---- values that stacks have where nothing is said
