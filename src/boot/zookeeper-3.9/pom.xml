@@ -34,7 +34,7 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper-prometheus-metrics</artifactId>
-      <version>3.9.7</version>
+      <version>3.9.4</version>
     </dependency>
     <!-- For the metrics. -->
     <dependency>

@@ -74,7 +74,7 @@ final class KafkaPlanner {
         this.external = External.of(settings);
         this.listeners = Listener.all(settings);
         boolean isMeasured = settings.options().find(KafkaOptions.METRICS) != null || settings.monitoring() != null;
-this.metrics = isMeasured ? MetricsAgent.of(settings) : null;
+        this.metrics = isMeasured ? MetricsAgent.of(settings) : null;
     }
 
     /** The contract that the user named, else the one that the name shows; null where there is neither. */

@@ -5,7 +5,6 @@ import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The agent in the server.
@@ -18,10 +17,10 @@ final class MetricsAgent {
     private MetricsAgent() {}
 
     /** That of {@code .metrics}, else the one that {@code .monitoring} brings. */
- static JmxAgent of(Settings settings) {
+    static JmxAgent of(Settings settings) {
         KafkaMetrics metrics = settings.options().find(KafkaOptions.METRICS);
         if (metrics == null) {
-            
+
             metrics = KafkaMetrics.agent(JmxAgent.IMAGE, JmxAgent.JAR);
         }
         String rules = metrics.rules();

@@ -1,8 +1,8 @@
 package dev.statefulstack.monitoring;
 
-import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.Storage;
 import java.util.ArrayList;
@@ -23,11 +23,12 @@ final class KubernetesSignals {
     KubernetesSignals(Plan plan) {
         namespace = plan.site().namespace();
         for (Group group : plan.groups()) {
-            if (Port.withRole(group.ports(), Port.Role.METRICS).equals(group.ports()) && plan.groups().size() > 1) {
-// Exporters are no members: no client misses them.
-continue;
-}
-String name = group.identity().group();
+            if (Port.withRole(group.ports(), Port.Role.METRICS).equals(group.ports())
+                    && plan.groups().size() > 1) {
+                // Exporters are no members: no client misses them.
+                continue;
+            }
+            String name = group.identity().group();
             if (group.kind() == Group.Kind.STATEFUL) {
                 sets.add(name);
                 pods.add(name + "-[0-9]+");
@@ -58,12 +59,12 @@ String name = group.identity().group();
     }
 
     /**
- * Those that fit the stack.
- *
- * @param isScraped whether it has metrics of its own
- * @param isProbed whether its certificate is read
- */
- List<Alert> alerts(boolean isScraped, boolean isProbed) {
+     * Those that fit the stack.
+     *
+     * @param isScraped whether it has metrics of its own
+     * @param isProbed whether its certificate is read
+     */
+    List<Alert> alerts(boolean isScraped, boolean isProbed) {
         String set = "{{ $labels.statefulset }}{{ $labels.deployment }}";
         String wanted = ofWorkloads("kube_statefulset_replicas", "kube_deployment_spec_replicas");
         List<Alert> alerts = new ArrayList<>();
@@ -84,7 +85,9 @@ String name = group.identity().group();
                 Alert.warning(
                         "MetricsMissing",
                         15,
-                        (isProbed ? "probe_success{$own} == 0\nor " : "") + (isScraped ? "up{$own} == 0\nor absent(up{$own})\nor on () " : "") + "absent(" + wanted + ")",
+                        (isProbed ? "probe_success{$own} == 0\nor " : "")
+                                + (isScraped ? "up{$own} == 0\nor absent(up{$own})\nor on () " : "") + "absent("
+                                + wanted + ")",
                         "Prometheus gets no metrics of a pod, or none of kube-state-metrics.",
                         "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace."));
         if (!claims.isEmpty()) {

@@ -1,6 +1,5 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.plan.Watcher;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
@@ -9,6 +8,7 @@ import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Watcher;
 import dev.statefulstack.resources.Images;
 import dev.statefulstack.resources.ResourceFactory;
 import dev.statefulstack.rules.AmountRules;
@@ -55,9 +55,9 @@ record Pipeline(
         }
         Plan plan = ExtraEnv.addTo(stack.plan(settings), settings, report);
         Watcher watcher = settings.watcher();
-if (watcher != null) {
-plan = Monitored.plan(stack, plan, watcher, settings, report);
-}
+        if (watcher != null) {
+            plan = Monitored.plan(stack, plan, watcher, settings, report);
+        }
         ReleaseChecks.check(stack, settings, plan, report);
         IssuerChecks.check(settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);

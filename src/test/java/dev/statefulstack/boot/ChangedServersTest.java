@@ -1,7 +1,5 @@
 package dev.statefulstack.boot;
 
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,15 +51,21 @@ class ChangedServersTest {
         write("src/nodes/images/postgresql.sh", "b");
         commit("");
         assertThat(changed().split(",")).contains("PostgreSql*").hasSizeLessThan(7);
-}
+    }
 
-@Test
-void everyTestOfRealServersCanBeChosen() throws IOException {
- List<String> beginnings = Pattern.compile("([A-Z]\\w+)\\*").matcher(Files.readString(SCRIPT)).results().map(found -> found.group(1)).toList();
- try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-  assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.matches(".+(Boot|Nodes)Test.java")))
-    .isNotEmpty().allMatch(name -> beginnings.stream().anyMatch(name::startsWith));
- }
+    @Test
+    void everyTestOfRealServersCanBeChosen() throws IOException {
+        List<String> beginnings = Pattern.compile("([A-Z]\\w+)\\*")
+                .matcher(Files.readString(SCRIPT))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            assertThat(files.map(file -> file.getFileName().toString())
+                            .filter(name -> name.matches(".+(Boot|Nodes)Test.java")))
+                    .isNotEmpty()
+                    .allMatch(name -> beginnings.stream().anyMatch(name::startsWith));
+        }
     }
 
     @Test

@@ -99,8 +99,10 @@ public final class ControlPlane {
                 }
                 """.formatted(dnsPort));
         for (String client : List.of("kubectl", "helm")) {
-program(client, run("bash src/kube/programs.sh path " + client).success().strip());
-}
+            program(
+                    client,
+                    run("bash src/kube/programs.sh path " + client).success().strip());
+        }
 
         // Sockets in the folder instead of ports.
         server(
@@ -179,8 +181,8 @@ program(client, run("bash src/kube/programs.sh path " + client).success().strip(
         environment.put("KUBECONFIG", folder.resolve("kubeconfig").toString());
         environment.put("KUBECACHEDIR", folder.resolve("cache").toString());
         environment.put("KUBERC", "off");
-// Go collects less garbage: the processor is short, and memory is not.
-environment.put("GOGC", "400");
+        // Go collects less garbage: the processor is short, and memory is not.
+        environment.put("GOGC", "400");
         environment.merge("PATH", folder.resolve("bin").toString(), (path, bin) -> bin + ":" + path);
         return builder;
     }

@@ -1,9 +1,9 @@
 package dev.statefulstack.monitoring;
 
-import dev.statefulstack.boot.Field;
-import dev.statefulstack.boot.Manifests;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.boot.Field;
+import dev.statefulstack.boot.Manifests;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
@@ -56,7 +56,14 @@ public class MonitoringGoldenTest implements Golden.Cases {
                 StatefulStack.valkey("valkey").namespace("production"));
     }
 
-public static List<Field> alerts(AnyStack stack) {
-return Manifests.read(stack.yaml()).all("PrometheusRule").get(0).get("spec", "groups").items().get(0).get("rules").items();
-}
+    public static List<Field> alerts(AnyStack stack) {
+        return Manifests.read(stack.yaml())
+                .all("PrometheusRule")
+                .get(0)
+                .get("spec", "groups")
+                .items()
+                .get(0)
+                .get("rules")
+                .items();
+    }
 }

@@ -1,7 +1,7 @@
 package dev.statefulstack.monitoring;
 
-import static dev.statefulstack.monitoring.MonitoringGoldenTest.alerts;
 import static dev.statefulstack.monitoring.MonitoringGoldenTest.PROMETHEUS;
+import static dev.statefulstack.monitoring.MonitoringGoldenTest.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
@@ -230,7 +230,6 @@ class MonitoringTest {
     private static Stream<String> names(AnyStack stack) {
         return alerts(stack).stream().map(alert -> alert.get("alert").text());
     }
-
 
     private static List<Field> all(AnyStack stack, String kind) {
         return Manifests.read(stack.yaml()).all(kind);

@@ -1,19 +1,20 @@
 package dev.statefulstack.nodes;
 
-import dev.statefulstack.plan.Client;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.stack.StackBase;
 import java.io.IOException;
 import java.util.List;
-import dev.statefulstack.stack.StackBase;
-import dev.statefulstack.StatefulStack;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each alert fires when its reason is made, and ends when it is gone. */
 class MonitoringNodesTest {
-    private static final String SECRET = "kubectl -n production create secret generic db --from-literal=password=first --from-literal=erlang-cookie=second";
+    private static final String SECRET =
+            "kubectl -n production create secret generic db --from-literal=password=first --from-literal=erlang-cookie=second";
 
     @Test
     void etcd() throws IOException {
@@ -29,9 +30,11 @@ class MonitoringNodesTest {
                       kubectl -n production exec etcd-0 -- etcdctl --endpoints=$all move-leader $id
                     done
                     """), "LeaderChangesOften");
-            run.scenario.run("for i in {1..16}; do printf %1000000s | kubectl -n production exec -i etcd-0 -- etcdctl put large; done");
+            run.scenario.run(
+                    "for i in {1..16}; do printf %1000000s | kubectl -n production exec -i etcd-0 -- etcdctl put large; done");
             run.fires("QuotaNearlyUsed");
-            String revision = run.in("etcd-0", "etcdctl del large -w fields | sed -n 's/.*Revision. : //p'").strip();
+            String revision = run.in("etcd-0", "etcdctl del large -w fields | sed -n 's/.*Revision. : //p'")
+                    .strip();
             run.in("etcd-0", "etcdctl --command-timeout=2m compact --physical " + revision);
             run.in("etcd-0", "etcdctl --command-timeout=2m defrag --cluster");
             run.scenario.eventually("the alarm ends", () -> run.in("etcd-0", "etcdctl alarm disarm"));
@@ -51,7 +54,10 @@ class MonitoringNodesTest {
     @Tag("release")
     void aDiskFillsAndACertificateEnds() throws IOException {
         try (MonitoringRun run = new MonitoringRun("valkey")) {
-            var valkey = StatefulStack.valkey("db").namespace("production").replicas(1).tls("db-tls");
+            var valkey = StatefulStack.valkey("db")
+                    .namespace("production")
+                    .replicas(1)
+                    .tls("db-tls");
             run.scenario.type(SECRET);
             run.scenario.certificate("db-tls", valkey.certificateNames());
             run.start(valkey);
@@ -90,7 +96,11 @@ class MonitoringNodesTest {
             run.in("db-2", "valkey-cli client kill type master");
             run.fires("ReplicaCutOff", "MemoryNearlyUsed");
             run.in("db-2", "valkey-cli config set masterauth first maxmemory 500mb");
-            run.firesWhile(() -> run.in("db-2", "sh -c '(echo config set maxclients 1; sleep 1; valkey-cli ping >&2; echo config set maxclients 1000) | valkey-cli'"), "ConnectionsRefused");
+            run.firesWhile(
+                    () -> run.in(
+                            "db-2",
+                            "sh -c '(echo config set maxclients 1; sleep 1; valkey-cli ping >&2; echo config set maxclients 1000) | valkey-cli'"),
+                    "ConnectionsRefused");
             run.anUpdateIsSilent("db");
             run.stop("db-0 db-1 db-2");
             run.fires("NoPrimary");
@@ -128,15 +138,25 @@ class MonitoringNodesTest {
         try (MonitoringRun run = new MonitoringRun("cassandra")) {
             run.start(StatefulStack.cassandra("db").replicas(2));
             Client client = run.scenario.client("cassandra");
-            client.insist("query", "db", "dc1", "ALL", "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}");
+            client.insist(
+                    "query",
+                    "db",
+                    "dc1",
+                    "ALL",
+                    "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}");
             client.insist("query", "db", "dc1", "ALL", "CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY)");
             run.everyQueryHasData();
             run.anUpdateIsSilent("db");
 
             run.stop("db-1");
             run.fires("NodesDown");
-            run.firesWhile(() -> assertThatThrownBy(() -> client.ask("query", "db", "dc1", "ALL", "INSERT INTO shop.orders (id) VALUES (1)")), "RequestsFail");
-            run.firesWhile(() -> run.scenario.run("kubectl -n production exec db-0 -- nodetool repair -full shop"), "RepairsFail");
+            run.firesWhile(
+                    () -> assertThatThrownBy(
+                            () -> client.ask("query", "db", "dc1", "ALL", "INSERT INTO shop.orders (id) VALUES (1)")),
+                    "RequestsFail");
+            run.firesWhile(
+                    () -> run.scenario.run("kubectl -n production exec db-0 -- nodetool repair -full shop"),
+                    "RepairsFail");
             run.allComeBack();
             run.eachOwnAlertHasFired();
         }
@@ -154,7 +174,10 @@ class MonitoringNodesTest {
 
             client.insist("PUT", "http://db:9200/many", "{\"settings\": {\"number_of_replicas\": 5}}");
             run.fires("ReplicasMissing");
-            client.insist("PUT", "http://db:9200/nowhere?wait_for_active_shards=0", "{\"settings\": {\"routing.allocation.require._name\": \"none\"}}");
+            client.insist(
+                    "PUT",
+                    "http://db:9200/nowhere?wait_for_active_shards=0",
+                    "{\"settings\": {\"routing.allocation.require._name\": \"none\"}}");
             run.fires("ShardsMissing");
             client.insist("DELETE", "http://db:9200/many,nowhere");
             run.stop("db-1 db-2");
@@ -217,7 +240,12 @@ class MonitoringNodesTest {
         };
         try (MonitoringRun run = new MonitoringRun(system)) {
             run.scenario.type(SECRET);
-            run.scenario.certificate("db-tls", List.of("localhost", "db.production.svc.cluster.local", "*.db-headless.production.svc.cluster.local"));
+            run.scenario.certificate(
+                    "db-tls",
+                    List.of(
+                            "localhost",
+                            "db.production.svc.cluster.local",
+                            "*.db-headless.production.svc.cluster.local"));
             run.start(stack.replicas(1));
         }
     }

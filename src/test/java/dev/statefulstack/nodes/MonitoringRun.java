@@ -1,19 +1,20 @@
 package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import dev.statefulstack.plan.Prometheus;
-import java.util.Set;
-import dev.statefulstack.stack.StackBase;
-import java.util.TreeMap;
-import java.util.TreeSet;
+
 import dev.statefulstack.boot.Field;
 import dev.statefulstack.boot.Manifests;
+import dev.statefulstack.plan.Prometheus;
+import dev.statefulstack.stack.StackBase;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import tools.jackson.databind.ObjectMapper;
 
 /**
@@ -29,7 +30,8 @@ final class MonitoringRun implements AutoCloseable {
     private static final Pattern SELECTOR = Pattern.compile("\\w+\\{[^}]*}");
 
     /** One test causes these for all systems. */
-    private static final List<String> OF_ALL = List.of("Down", "MembersMissing", "MetricsMissing", "DiskFullSoon", "DrainsBlocked", "CertificateEndsSoon");
+    private static final List<String> OF_ALL =
+            List.of("Down", "MembersMissing", "MetricsMissing", "DiskFullSoon", "DrainsBlocked", "CertificateEndsSoon");
 
     final Scenario scenario;
     private final Set<String> unseen = new TreeSet<>();
@@ -46,29 +48,52 @@ final class MonitoringRun implements AutoCloseable {
 
     /** Starts both, and waits until even the quick rules are silent. */
     void start(StackBase<?> stack) throws IOException {
-        String yaml = stack.namespace("production").monitoring(Prometheus.withoutOperator()).yaml();
+        String yaml = stack.namespace("production")
+                .monitoring(Prometheus.withoutOperator())
+                .yaml();
         Map<String, String> files = new TreeMap<>();
-        Manifests.read(yaml).all("ConfigMap").forEach(map -> files.putAll(map.get("data").textEntries()));
+        Manifests.read(yaml)
+                .all("ConfigMap")
+                .forEach(map -> files.putAll(map.get("data").textEntries()));
         String rules = files.get("rules.yaml");
         Field dashboard = json(files.get("production." + stack.name() + ".json"));
         title = dashboard.get("title").text().replaceFirst(" .*", "");
         for (Field panel : dashboard.get("panels").items()) {
             queries.add(panel.get("targets").items().get(0).get("expr").text().replace("$__rate_interval", "1m"));
         }
-        for (Field rule : Manifests.read(rules).documents().get(0).get("groups").items().get(0).get("rules").items()) {
+        for (Field rule : Manifests.read(rules)
+                .documents()
+                .get(0)
+                .get("groups")
+                .items()
+                .get(0)
+                .get("rules")
+                .items()) {
             unseen.add(rule.get("alert").text().substring(title.length()));
             // Without the count in the pattern of a Deployment's pods, whose brace would end the labels.
-            SELECTOR.matcher(rule.get("expr").text().replace("{5}", "+")).results().forEach(found -> queries.add(found.group()));
+            SELECTOR.matcher(rule.get("expr").text().replace("{5}", "+"))
+                    .results()
+                    .forEach(found -> queries.add(found.group()));
         }
         scenario.file("scrape.yaml", files.get("scrape.yaml"));
         scenario.file("rules.yaml", rules);
-        scenario.file("quick.yaml", rules.replace("alert: " + title, "alert: Quick").replaceAll("for: \\d+m", "for: 0s")
-                .replaceAll("\\[\\d+m]", "[40s]").replaceAll("\\[\\d+h]", "[3m]").replace("< 15 * 60", "< 0"));
-        scenario.type(END + "sed \"s|FOLDER|$PWD|\" " + resource("prometheus.yaml", "pod.yaml") + " | kubectl apply -f -");
+        scenario.file(
+                "quick.yaml",
+                rules.replace("alert: " + title, "alert: Quick")
+                        .replaceAll("for: \\d+m", "for: 0s")
+                        .replaceAll("\\[\\d+m]", "[40s]")
+                        .replaceAll("\\[\\d+h]", "[3m]")
+                        .replace("< 15 * 60", "< 0"));
+        scenario.type(
+                END + "sed \"s|FOLDER|$PWD|\" " + resource("prometheus.yaml", "pod.yaml") + " | kubectl apply -f -");
         scenario.start(yaml);
-        scenario.type("kubectl -n monitoring wait pod/prometheus --for=condition=Ready --timeout=10m\n" + IN_POD + "promtool check config --lint-fatal prometheus.yaml");
+        scenario.type("kubectl -n monitoring wait pod/prometheus --for=condition=Ready --timeout=10m\n" + IN_POD
+                + "promtool check config --lint-fatal prometheus.yaml");
         address = scenario.type("kubectl -n monitoring get pod prometheus -o jsonpath={.status.podIP}");
-        scenario.eventually("the rules have seen the servers", () -> assertThat(query("up{namespace=\"production\"} offset 5s == 1")).isNotEmpty());
+        scenario.eventually(
+                "the rules have seen the servers",
+                () -> assertThat(query("up{namespace=\"production\"} offset 5s == 1"))
+                        .isNotEmpty());
         isSilent();
     }
 
@@ -95,10 +120,13 @@ final class MonitoringRun implements AutoCloseable {
     /** No rule as users get it fires while all pods are replaced. */
     void anUpdateIsSilent(String set) {
         long begin = System.nanoTime();
-        scenario.type("kubectl -n production rollout restart statefulset/" + set + "\nkubectl -n production rollout status statefulset/" + set);
+        scenario.type("kubectl -n production rollout restart statefulset/" + set
+                + "\nkubectl -n production rollout status statefulset/" + set);
         isSilent();
         long seconds = (System.nanoTime() - begin) / 1_000_000_000;
-        assertThat(query("count_over_time(ALERTS{alertname=~\"" + title + ".*\",alertstate=\"firing\"}[" + seconds + "s])")).isEmpty();
+        assertThat(query("count_over_time(ALERTS{alertname=~\"" + title + ".*\",alertstate=\"firing\"}[" + seconds
+                        + "s])"))
+                .isEmpty();
     }
 
     /** Runs a command in the first container of a pod. */
@@ -150,15 +178,19 @@ final class MonitoringRun implements AutoCloseable {
 
     private List<String> firing() {
         return query("ALERTS{alertname=~\"Quick.*\",persistentvolumeclaim=~\"|" + ownDisk + "\"}").stream()
-                .map(alert -> alert.get("metric", "alertname").text().substring("Quick".length())).toList();
+                .map(alert -> alert.get("metric", "alertname").text().substring("Quick".length()))
+                .toList();
     }
 
     private List<Field> query(String query) {
-        return json(get("query --data-urlencode 'query=" + query + "'")).get("data", "result").items();
+        return json(get("query --data-urlencode 'query=" + query + "'"))
+                .get("data", "result")
+                .items();
     }
 
     private String get(String request) {
-        return scenario.type("curl -sS --fail-with-body --noproxy '*' -m 60 http://" + address + ":9090/api/v1/" + request);
+        return scenario.type(
+                "curl -sS --fail-with-body --noproxy '*' -m 60 http://" + address + ":9090/api/v1/" + request);
     }
 
     private static Field json(String text) {

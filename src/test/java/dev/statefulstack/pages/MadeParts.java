@@ -1,16 +1,15 @@
 package dev.statefulstack.pages;
 
-import java.util.Comparator;
-import dev.statefulstack.plan.Prometheus;
-import dev.statefulstack.boot.Field;
-import dev.statefulstack.monitoring.MonitoringGoldenTest;
 import dev.statefulstack.Main;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.boot.Field;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
+import dev.statefulstack.monitoring.MonitoringGoldenTest;
 import dev.statefulstack.pages.Javadocs.Method;
 import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.project.NewProject;
 import dev.statefulstack.script.Problem;
@@ -29,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +60,7 @@ final class MadeParts {
                 case "defaults" -> defaults();
                 case "versions" -> versions();
                 case "alerts" -> alerts();
-case "effects" -> effects();
+                case "effects" -> effects();
                 case "imports" -> imports();
                 case "goals" -> goals();
                 case "parameters" -> parameters();
@@ -121,15 +121,23 @@ case "effects" -> effects();
             List<Field> alerts = MonitoringGoldenTest.alerts(stack.monitoring(Prometheus.operator()));
             String system = alerts.get(0).get("alert").text().replaceFirst("Down$", "");
             for (Field alert : alerts) {
-                String means = alert.get("annotations", "summary").text().replaceFirst("^\\S+ ", "")
-                        .replace("{{ $value }}", "N").replace("{{ $labels.pod }}", "POD").replaceAll("\\{\\{.*}}", "NAME");
-                List<String> row = List.of(alert.get("alert").text().substring(system.length()), alert.get("labels", "severity").text(),
-                        alert.get("for").text() + (alert.get("expr").text().contains("kube_pod_created") ? " \\*" : ""), means);
+                String means = alert.get("annotations", "summary")
+                        .text()
+                        .replaceFirst("^\\S+ ", "")
+                        .replace("{{ $value }}", "N")
+                        .replace("{{ $labels.pod }}", "POD")
+                        .replaceAll("\\{\\{.*}}", "NAME");
+                List<String> row = List.of(
+                        alert.get("alert").text().substring(system.length()),
+                        alert.get("labels", "severity").text(),
+                        alert.get("for").text() + (alert.get("expr").text().contains("kube_pod_created") ? " \\*" : ""),
+                        means);
                 systems.computeIfAbsent(row, first -> new ArrayList<>()).add(system);
             }
         }
         List<List<String>> rows = new ArrayList<>();
-        systems.forEach((row, names) -> rows.add(List.of("`" + (names.size() > 1 ? "…" : names.get(0)) + row.get(0) + "`", row.get(1), row.get(2), row.get(3))));
+        systems.forEach((row, names) -> rows.add(List.of(
+                "`" + (names.size() > 1 ? "…" : names.get(0)) + row.get(0) + "`", row.get(1), row.get(2), row.get(3))));
         rows.sort(Comparator.comparing(row -> !row.get(0).contains("…")));
         return table(List.of("alert", "severity", "after", "what it means"), rows);
     }
