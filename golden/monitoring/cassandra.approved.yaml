@@ -624,7 +624,7 @@ spec:
       expr: |-
         up{namespace="production",service=~"cassandra-headless"} == 0
         or absent(up{namespace="production",service=~"cassandra-headless"})
-        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"cassandra"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"cassandra"})
       for: 15m
     - labels:
         namespace: production

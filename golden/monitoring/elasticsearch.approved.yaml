@@ -743,9 +743,10 @@ spec:
         summary: "production/elasticsearch: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
       alert: ElasticsearchMetricsMissing
       expr: |-
-        up{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"} == 0
+        probe_success{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"} == 0
+        or up{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"} == 0
         or absent(up{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"})
-        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"elasticsearch"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"elasticsearch"})
       for: 15m
     - labels:
         namespace: production

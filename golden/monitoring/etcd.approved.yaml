@@ -353,7 +353,7 @@ spec:
       expr: |-
         up{namespace="production",service=~"etcd-headless"} == 0
         or absent(up{namespace="production",service=~"etcd-headless"})
-        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"etcd"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"etcd"})
       for: 15m
     - labels:
         namespace: production

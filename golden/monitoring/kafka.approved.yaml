@@ -698,7 +698,7 @@ spec:
       expr: |-
         up{namespace="production",service=~"kafka-headless"} == 0
         or absent(up{namespace="production",service=~"kafka-headless"})
-        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"kafka"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"kafka"})
       for: 15m
     - labels:
         namespace: production

@@ -94,9 +94,10 @@ data:
           description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQMetricsMissing
         expr: |-
-          up{namespace="production",service=~"queue-headless|queue-tls-probe"} == 0
+          probe_success{namespace="production",service=~"queue-headless|queue-tls-probe"} == 0
+          or up{namespace="production",service=~"queue-headless|queue-tls-probe"} == 0
           or absent(up{namespace="production",service=~"queue-headless|queue-tls-probe"})
-          or absent(kube_statefulset_replicas{namespace="production",statefulset=~"queue"})
+          or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"queue"})
         for: 15m
         labels:
           namespace: production

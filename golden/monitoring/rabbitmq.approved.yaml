@@ -458,7 +458,7 @@ spec:
       expr: |-
         up{namespace="production",service=~"rabbitmq-headless"} == 0
         or absent(up{namespace="production",service=~"rabbitmq-headless"})
-        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"rabbitmq"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"rabbitmq"})
       for: 15m
     - labels:
         namespace: production

@@ -232,7 +232,7 @@ data:
       "time": {"from": "now-3h", "to": "now"},
       "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
       "panels": [
-        {"title": "Pods ready","targets": [{"expr": "kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"valkey|valkey-metrics|valkey-sentinel\"}","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Pods ready","targets": [{"expr": "kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"valkey|valkey-sentinel\"}","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
         {"title": "Disk used","targets": [{"expr": "1 - kubelet_volume_stats_available_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+\"}\n/ kubelet_volume_stats_capacity_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+\"}","legendFormat": "{{persistentvolumeclaim}}","refId": "A"}],"id": 2,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
         {"title": "Commands","targets": [{"expr": "sum by (pod) (rate(redis_commands_processed_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
         {"title": "Time in commands","targets": [{"expr": "sum by (pod) (rate(redis_commands_duration_seconds_total{namespace=\"production\",service=~\"valkey-metrics-headless\"}[$__rate_interval]))","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
@@ -945,8 +945,8 @@ spec:
         summary: "production/valkey: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: ValkeyDown
       expr: |-
-        kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"} == 0
-        and kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"} > 0
+        kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"valkey|valkey-sentinel"} == 0
+        and kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-sentinel"} > 0
       for: 5m
     - labels:
         namespace: production
@@ -957,9 +957,9 @@ spec:
         summary: "production/valkey: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: ValkeyMembersMissing
       expr: |-
-        ((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"} > 0)
-        < kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"})
-        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-metrics-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
+        ((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"valkey|valkey-sentinel"} > 0)
+        < kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-sentinel"})
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
       for: 5m
     - labels:
         namespace: production
@@ -972,7 +972,7 @@ spec:
       expr: |-
         up{namespace="production",service=~"valkey-metrics-headless"} == 0
         or absent(up{namespace="production",service=~"valkey-metrics-headless"})
-        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-metrics|valkey-sentinel"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-sentinel"})
       for: 15m
     - labels:
         namespace: production
@@ -1000,7 +1000,7 @@ spec:
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"valkey|valkey-metrics|valkey-sentinel"} == 0
         and kube_poddisruptionbudget_status_expected_pods{namespace="production",poddisruptionbudget=~"valkey|valkey-metrics|valkey-sentinel"} > 0)
-        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-metrics-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
       for: 60m
     - labels:
         namespace: production
@@ -1024,7 +1024,7 @@ spec:
       alert: ValkeyReplicaCutOff
       expr: |-
         (min by (pod) (redis_master_link_up{namespace="production",service=~"valkey-metrics-headless"}) == 0)
-        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-metrics-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"valkey-[0-9]+|valkey-sentinel-[0-9]+"} < 15 * 60)
       for: 5m
     - labels:
         namespace: production

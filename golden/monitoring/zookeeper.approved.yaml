@@ -359,7 +359,7 @@ spec:
       expr: |-
         up{namespace="production",service=~"zookeeper-headless"} == 0
         or absent(up{namespace="production",service=~"zookeeper-headless"})
-        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"zookeeper"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"zookeeper"})
       for: 15m
     - labels:
         namespace: production

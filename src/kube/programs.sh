@@ -39,7 +39,7 @@ build() {
   local program=$1 binary version
   binary=$(path "$program")
   if [ -x "$binary" ]; then return; fi
-  version=$(sed -n 's/^require k8s.io\/kubernetes //p; s/^\tk8s.io\/kubernetes //p; s/^\thelm.sh\/helm\/v3 //p' "$(modules "$program").mod")
+  version=$(sed -n 's/^require k8s.io\/kubernetes //p; s/^\tk8s.io\/kubernetes //p; s/^\thelm.sh\/helm\/v3 //p; s/^\tk8s.io\/kube-state-metrics\/v2 //p' "$(modules "$program").mod")
   echo "building $program from its sources; the first time takes some minutes" >&2
   mkdir -p "$(dirname "$binary")"
   # Without inlining and debug information, the compiler needs a third less time, and that is most of what a test run pays.

@@ -1,8 +1,8 @@
 # Prometheus and the exporters of Debian, kube-state-metrics of its Go module, and the JMX agent of Maven Central.
 debian programs sid prometheus promtool prometheus-{blackbox,elasticsearch,postgres,redis}-exporter
 bash "$checkout/src/kube/programs.sh" build state-metrics
-cp "$(bash "$checkout/src/kube/programs.sh" path state-metrics)" programs/usr/bin/kube-state-metrics
-image boot/prometheus:1 '"Env":["PATH='$path'"]' programs
+install -D "$(bash "$checkout/src/kube/programs.sh" path state-metrics)" state/usr/bin/kube-state-metrics
+image boot/prometheus:1 '"Env":["PATH='$path'"]' programs state
 for name in quay.io/prometheus/blackbox-exporter quay.io/prometheuscommunity/{elasticsearch,postgres}-exporter oliver006/redis_exporter; do
   package=prometheus-$(basename "${name/_/-}")
   image "$name:v$(version_of "$package")" '"Entrypoint":["/usr/bin/'"$package"'"]' programs

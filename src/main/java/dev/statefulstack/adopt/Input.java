@@ -3,6 +3,7 @@ package dev.statefulstack.adopt;
 import dev.statefulstack.manifest.BesideStack;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Groups;
+import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.PodIndex;
 import dev.statefulstack.manifest.ServiceDocument;
@@ -76,6 +77,13 @@ public final class Input {
         if (document != null) {
             rest.remove(document);
         }
+    }
+
+    /** Whether the release has something for the operator of Prometheus. */
+    boolean isMonitored(Workload set, String release) {
+        return !release.isEmpty()
+                && byRelease.getOrDefault(set.namespace() + " " + release, List.of()).stream()
+                        .anyMatch(Inventory::isForPrometheus);
     }
 
     /** What the stack of a release makes itself, and what only the old pods needed. */

@@ -87,6 +87,10 @@ public final class KnownCluster<S extends StackBase<S>> {
                     "the Secrets of the release, which stay in the cluster. Do not apply those that helm template prints:"
                             + " it makes new passwords and ids each time");
         }
+        if (input.isMonitored(main.set(), main.label("instance"))) {
+            calls.note(
+                    "monitoring: call .monitoring(Prometheus.operator(label, value)) for metrics, alerts and a dashboard");
+        }
         common.place(input);
         input.replaceRelease(main.set(), main.label("instance"));
         return calls;

@@ -67,7 +67,8 @@ public final class Inventory {
         workloads = Workload.in(this.documents);
     }
 
-    private static boolean isForPrometheus(Document document) {
+    /** See {@link #forPrometheus}. */
+    public static boolean isForPrometheus(Document document) {
         return switch (document.kind()) {
             case "ServiceMonitor", "PodMonitor", "PrometheusRule" ->
                 Nodes.text(document.root(), "apiVersion").startsWith("monitoring.coreos.com/");

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The members, their Services and their rights. */
 final class PostgreSqlPlanner {
-    private static final String SQL = "postgresql";
-    private static final String API = "patroni";
+    static final String SQL = "postgresql";
+    static final String API = "patroni";
 
     /** The Role names at least so many pods, so that those which leave keep their rights until they have stopped. */
     private static final int NAMED_PODS = 9;

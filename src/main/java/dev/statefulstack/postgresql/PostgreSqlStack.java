@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
+import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ClientView;
@@ -226,5 +227,10 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     protected void check(Settings settings, Report report) {
         super.check(settings, report);
         new PostgreSqlChecks(settings, report).run();
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return PostgreSqlSignals.of(settings);
     }
 }

@@ -1,5 +1,6 @@
 package dev.statefulstack.boot;
 
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.plan.DnsRecord;
@@ -72,14 +73,18 @@ public record SaidNames(String stack, String namespace, List<DnsRecord> records)
     /** The record's answers with addresses in the place of names. */
     private static Set<String> addresses(DnsRecord record, Map<String, String> pods, Map<String, String> services) {
         Set<String> addresses = new TreeSet<>();
+        // The Service of a Deployment is called after it.
+        String deployment = record.name().replaceFirst("^(?:_[^.]+\\.)*([^.]+?)(?:-headless)?(?:\\..*)?$", "$1");
+        Map<String, String> backends = new TreeMap<>(pods);
+        backends.keySet().removeIf(pod -> !pod.startsWith(deployment + "-"));
         for (String answer : record.answers()) {
             if (answer.startsWith("Service ")) {
                 addresses.add(services.get(answer.substring("Service ".length())));
             } else if (answer.endsWith(" pods that are ready")) {
-                addresses.addAll(pods.values());
+                addresses.addAll(backends.values());
                 assertThat(answer).startsWith(addresses.size() + " ");
             } else if (answer.contains("<dashed-address>")) {
-                pods.values().forEach(pod -> addresses.add(answer.replace("<dashed-address>", pod.replace('.', '-'))));
+                backends.values().forEach(pod -> addresses.add(answer.replace("<dashed-address>", pod.replace('.', '-'))));
             } else if (record.type() == DnsRecord.Type.SRV) {
                 addresses.add(answer);
             } else {

@@ -53,7 +53,8 @@ public class MonitoringGoldenTest implements Golden.Cases {
                 StatefulStack.zookeeper("zookeeper").namespace("production"),
                 StatefulStack.etcd("etcd").namespace("production"),
                 StatefulStack.rabbitmq("rabbitmq").namespace("production"),
-                StatefulStack.valkey("valkey").namespace("production"));
+                StatefulStack.valkey("valkey").namespace("production"),
+                StatefulStack.postgresql("postgresql").namespace("production").tls("postgresql-tls"));
     }
 
     public static List<Field> alerts(AnyStack stack) {

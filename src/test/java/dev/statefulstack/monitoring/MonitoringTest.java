@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.adopt.Adoption;
 import dev.statefulstack.boot.Field;
 import dev.statefulstack.boot.Manifests;
 import dev.statefulstack.change.Change;
@@ -13,6 +14,7 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.kafka.KafkaMetrics;
+import dev.statefulstack.manifest.Document;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.stack.AnyStack;
@@ -37,6 +39,7 @@ class MonitoringTest {
                 .namespace("production")
                 .tls("redis-tls")
                 .proxy("haproxy:3.2"));
+        all.add(StatefulStack.postgresql("shop").namespace("production").leaderIn(ETCD.clientView()));
         return all;
     }
 
@@ -169,6 +172,29 @@ class MonitoringTest {
                         .yaml())
                 .contains("own/redis_exporter:v1")
                 .doesNotContain("oliver006");
+    }
+
+    @Test
+    void exportersGetPastClientsFromAndHaveNoToken() {
+        AnyStack shop = StatefulStack.postgresql("shop").clientsFrom("apps").monitoring(PROMETHEUS);
+
+        assertThat(all(shop, "NetworkPolicy").get(0).get("spec", "ingress").items())
+                .anyMatch(rule -> rule.text().matches(".*5432.*name=postgresql-metrics.*"));
+        assertThat(all(shop, "Deployment")
+                        .get(0)
+                        .get("spec", "template", "spec", "automountServiceAccountToken")
+                        .flag(true))
+                .isFalse();
+    }
+
+    @Test
+    void importSaysThatItIsMissing() throws Exception {
+        List<Document> objects = StatefulStack.lint()
+                .text("old.yaml", ETCD.monitoring(PROMETHEUS).yaml())
+                .run()
+                .documents();
+
+        assertThat(Adoption.script(objects, List.of(), Systems.imports())).contains("call .monitoring(");
     }
 
     @Test

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each alert fires when its reason is made, and ends when it is gone. */
 class MonitoringNodesTest {
     private static final String SECRET =
-            "kubectl -n production create secret generic db --from-literal=password=first --from-literal=erlang-cookie=second";
+            "kubectl -n production create secret generic db --from-literal=password=first --from-literal=erlang-cookie=second"
+                    + " --from-literal=replication-password=third";
 
     @Test
     void etcd() throws IOException {
@@ -225,16 +226,50 @@ class MonitoringNodesTest {
         }
     }
 
+    @Test
+    @Tag("release")
+    void postgresql() throws IOException {
+        try (MonitoringRun run = new MonitoringRun("postgresql")) {
+            run.scenario.type(SECRET);
+            run.start(StatefulStack.postgresql("db").replicas(2).config("max_connections", "30"));
+            run.everyQueryHasData();
+            run.anUpdateIsSilent("db");
+
+            boolean firstLeads =
+                    run.in("db-0", "psql -Atc 'SELECT pg_is_in_recovery()'").startsWith("f");
+            String primary = firstLeads ? "db-0" : "db-1";
+            String replica = firstLeads ? "db-1" : "db-0";
+            run.in(primary, "bash -c 'for i in {1..25}; do psql -c \"SELECT pg_sleep(600)\" &>/dev/null & done'");
+            run.fires("ConnectionsNearlyUsed");
+            run.in(primary, "pkill -INT -x psql");
+
+            run.in(replica, "psql -c 'SELECT pg_wal_replay_pause()'");
+            run.firesWhile(
+                    () -> run.in(primary, "psql -c 'CREATE TABLE t (); DROP TABLE t' -c 'SELECT pg_switch_wal()'"),
+                    "ReplicaBehind");
+            run.in(replica, "psql -c 'SELECT pg_wal_replay_resume()'");
+            run.isSilent();
+
+            run.in(replica, "patronictl pause --wait");
+            run.stop(primary);
+            run.fires("NoPrimary", "LoginFails");
+            run.in(replica, "patronictl resume");
+            run.allComeBack();
+            run.eachOwnAlertHasFired();
+        }
+    }
+
     /** Valkey is alone in the test of the disk. With TLS, silence also means that the certificate is read. */
     @ParameterizedTest
     @Tag("release")
-    @ValueSource(strings = {"kafka", "cassandra", "elasticsearch", "zookeeper", "etcd", "rabbitmq"})
+    @ValueSource(strings = {"kafka", "cassandra", "elasticsearch", "zookeeper", "etcd", "rabbitmq", "postgresql"})
     void aMemberThatIsMeantToBeAloneIsSilent(String system) throws IOException {
         StackBase<?> stack = switch (system) {
             case "kafka" -> StatefulStack.kafka("db").tls("db-tls");
             case "cassandra" -> StatefulStack.cassandra("db");
             case "elasticsearch" -> StatefulStack.elasticsearch("db").insecure().withoutMemoryMap();
             case "zookeeper" -> StatefulStack.zookeeper("db");
+            case "postgresql" -> StatefulStack.postgresql("db").tls("db-tls");
             case "etcd" -> StatefulStack.etcd("db");
             default -> StatefulStack.rabbitmq("db").tls("db-tls");
         };

@@ -1,0 +1,1226 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+rules:
+- resources:
+  - configmaps
+  apiGroups:
+  - ""
+  verbs:
+  - create
+  - list
+  - watch
+- resources:
+  - configmaps
+  apiGroups:
+  - ""
+  resourceNames:
+  - postgresql-patroni-config
+  - postgresql-patroni-failover
+  - postgresql-patroni-leader
+  - postgresql-patroni-sync
+  verbs:
+  - get
+  - patch
+- resources:
+  - pods
+  apiGroups:
+  - ""
+  verbs:
+  - list
+  - watch
+- resources:
+  - pods
+  apiGroups:
+  - ""
+  resourceNames:
+  - postgresql-0
+  - postgresql-1
+  - postgresql-2
+  - postgresql-3
+  - postgresql-4
+  - postgresql-5
+  - postgresql-6
+  - postgresql-7
+  - postgresql-8
+  verbs:
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+roleRef:
+  name: postgresql
+  kind: Role
+  apiGroup: rbac.authorization.k8s.io
+subjects:
+- name: postgresql
+  namespace: production
+  kind: ServiceAccount
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: postgresql-config
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+data:
+  etc.patroni.collations.sh: |
+    # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
+    set -eo pipefail
+    [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
+    psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
+      PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
+    CREATE TEMP VIEW stale AS
+      SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database
+        WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
+      UNION ALL
+      SELECT format('ALTER COLLATION %s REFRESH VERSION', oid::regcollation) FROM pg_collation
+        WHERE CASE WHEN oid IN (SELECT refobjid FROM pg_depend WHERE refclassid = 'pg_collation'::regclass)
+          THEN collversion <> pg_collation_actual_version(oid) END;
+    SELECT format('REINDEX DATABASE %I', current_database()) WHERE EXISTS (TABLE stale) \gexec
+    TABLE stale \gexec
+    SQL
+    done
+  etc.patroni.member.py: |
+    """Starts Patroni, and keeps the server in line with stack.json and the Secrets."""
+    import fcntl, hashlib, json, os, pwd, signal, ssl, subprocess, sys, time
+    from pathlib import Path
+    from urllib.error import HTTPError
+    from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
+
+    STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
+    NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
+    DATA, CONFIG = Path(os.environ["PGDATA"]), Path(os.environ["PATRONICTL_CONFIG_FILE"])
+    RUN = CONFIG.parent
+    ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+
+
+    def say(text):
+        print("member.py:", text, file=sys.stderr, flush=True)
+
+
+    def run(*command, text="", **variables):
+        return subprocess.run(command, input=text, env=dict(os.environ, **variables), capture_output=True, text=True)
+
+
+    def host(address):
+        return "[" + address + "]" if ":" in address else address
+
+
+    def write(path, text):
+        new = path.with_suffix(".new")
+        new.write_text(text)
+        new.replace(path)
+
+
+    def read_secrets():
+        passwords = {role: Path(file).read_text().rstrip("\r\n") for role, file in STACK["passwords"].items()}
+        return passwords, {Path(file).name: Path(file).read_text() for file in STACK["certificate"]}
+
+
+    def configure(passwords, certificate):
+        # Copies, because PostgreSQL refuses a key that others can read.
+        for name, text in certificate.items():
+            write(RUN / name, text)
+        address = host(os.environ["POD_IP"])
+        config = dict(STACK["patroni"], name=NAME)
+        # An empty member that founds a cluster would lock out those with data.
+        if NAME == STACK["founder"] or (DATA / "PG_VERSION").exists():
+            shared = json.loads(json.dumps(STACK["shared"]), object_hook=lambda part: {k: v for k, v in part.items() if v is not None})
+            config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
+        both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
+        config["restapi"] = {
+            "listen": "[::]:8008" if ":" in address else "0.0.0.0:8008",
+            "connect_address": address + ":8008",
+            "authentication": {"username": "patroni", "password": both},
+        }
+        roles = {"superuser": "postgres", "replication": "standby", "rewind": "standby"}
+        config["postgresql"].update(
+            data_dir=str(DATA),
+            connect_address=address + ":5432",
+            authentication={use: {"username": role, "password": passwords[role]} for use, role in roles.items()},
+        )
+        write(CONFIG, json.dumps(config, ensure_ascii=False))
+
+
+    def share():
+        """Patroni reads these settings from its file only at the founding, and from its store ever after."""
+        shared = json.dumps(STACK["shared"])
+        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
+
+
+    def sql(script, **values):
+        """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
+        quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
+                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s")
+        script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
+        done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
+                   PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
+        if done.returncode:
+            raise RuntimeError(done.stderr.strip())
+
+
+    def provide(passwords):
+        for role, password in passwords.items():
+            sql("""SELECT format('CREATE ROLE %I LOGIN', :'role') WHERE :'role' NOT IN (SELECT rolname FROM pg_roles) \\gexec
+                ALTER ROLE :"role" PASSWORD :'password';""", role=role, password=password)
+        # The functions are those that pg_rewind calls.
+        sql("""ALTER ROLE standby REPLICATION;
+            GRANT CONNECT ON DATABASE postgres TO standby;
+            GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+                pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO standby;""")
+        for name, owner in STACK["databases"].items():
+            sql("""SELECT format('CREATE DATABASE %I OWNER %I', :'name', :'owner')
+                WHERE :'name' NOT IN (SELECT datname FROM pg_database) \\gexec""", name=name, owner=owner)
+
+
+    def unlabel_others(store):
+        """A primary that is dead or cut off cannot remove its own label, and would stay in the Service."""
+        api = build_opener(ProxyHandler({}), HTTPSHandler(context=ssl.create_default_context(cafile=ACCOUNT / "ca.crt")))
+        pods = "https://%s:%s/api/v1/namespaces/%s/pods" % (
+            host(os.environ["KUBERNETES_SERVICE_HOST"]), os.environ["KUBERNETES_SERVICE_PORT"], store["namespace"])
+        headers = {"Authorization": "Bearer " + (ACCOUNT / "token").read_text(), "Content-Type": "application/merge-patch+json"}
+        query = "?labelSelector=%s=%s,%s=primary" % (store["scope_label"], SCOPE, store["role_label"])
+        patch = json.dumps({"metadata": {"labels": {store["role_label"]: None}}}).encode()
+        with api.open(Request(pods + query, headers=headers), timeout=5) as answer:
+            others = {pod["metadata"]["name"] for pod in json.load(answer)["items"]} - {NAME}
+        for other in others:
+            api.open(Request(pods + "/" + other, patch, headers, method="PATCH"), timeout=5).close()
+            say(other + " is no longer labelled as the primary")
+
+
+    def attempt(step, *arguments):
+        try:
+            step(*arguments)
+            return True
+        except Exception as error:
+            say("%s failed, and is tried again: %s" % (step.__name__, error))
+            time.sleep(5)
+            return False
+
+
+    class Watcher:
+        def __init__(self, secrets, is_shared):
+            self.secrets, self.is_shared = secrets, is_shared
+            self.provided, self.next_look = None, 0
+            self.patroni = build_opener(ProxyHandler({}))
+
+        def watch(self):
+            try:
+                self.patroni.open("http://127.0.0.1:8008/primary", timeout=5).close()
+                is_primary = True
+            except HTTPError:
+                is_primary = False
+            except OSError:
+                return
+            secrets = read_secrets()
+            if secrets != self.secrets:
+                say("a Secret has changed")
+                configure(*secrets)
+                os.kill(os.getppid(), signal.SIGHUP)
+                self.secrets = secrets
+            if not is_primary:
+                self.provided, self.next_look = None, 0
+                return
+            store = STACK["patroni"].get("kubernetes")
+            if store and time.monotonic() >= self.next_look and attempt(unlabel_others, store):
+                self.next_look = time.monotonic() + 30
+            if self.provided != secrets[0] and attempt(provide, secrets[0]):
+                self.provided = secrets[0]
+            self.is_shared = self.is_shared or share()
+
+
+    def prepare_volume():
+        # After a forced deletion, the old pod may still run on this volume. PostgreSQL's own lock does not see other pods.
+        lock = os.open(DATA.with_name("member.lock"), os.O_CREAT | os.O_RDWR, 0o660)
+        os.set_inheritable(lock, True)
+        say("locking the volume")
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if DATA.exists():
+            # fsGroup opens the directory to the group, which PostgreSQL refuses.
+            DATA.chmod(0o700)
+        if (DATA / "PG_VERSION").exists():
+            (DATA / "postmaster.pid").unlink(missing_ok=True)
+            # Bitnami's images keep these elsewhere.
+            for name in "postgresql.conf", "pg_hba.conf", "pg_ident.conf":
+                (DATA / name).touch()
+            was, server = (DATA / "PG_VERSION").read_text().strip(), run("postgres", "--version").stdout.split()[2]
+            if not server.startswith(was):
+                sys.exit("The data directory was initialized by PostgreSQL version %s, and the image has %s" % (was, server))
+
+
+    def name_user():
+        """initdb wants a name for the user, and the image has none for an id that the cluster chose."""
+        try:
+            pwd.getpwuid(os.getuid())
+        except KeyError:
+            write(RUN / "passwd", "postgres:x:%d:%d::/tmp:/bin/sh\n" % (os.getuid(), os.getgid()))
+            os.environ.update(LD_PRELOAD="libnss_wrapper.so", NSS_WRAPPER_PASSWD=str(RUN / "passwd"), NSS_WRAPPER_GROUP="/etc/group")
+
+
+    def let_primary_go_first():
+        """An empty store does not know who has the last writes. At a takeover, that pod may still be pulling its image."""
+        seconds = 60 if (DATA / "patroni.dynamic.json").exists() else 600
+        say("waiting up to %d s for the former primary" % seconds)
+        end = time.monotonic() + seconds
+        while time.monotonic() < end and '"Leader"' not in run("timeout", "30", "patronictl", "list", "-f", "json").stdout:
+            time.sleep(5)
+
+
+    def main():
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+        os.umask(0o077)
+        prepare_volume()
+        name_user()
+        secrets = read_secrets()
+        for role in "postgres", "standby":
+            if not secrets[0][role]:
+                sys.exit("The password of %s is empty: put one into its Secret" % role)
+        configure(*secrets)
+        is_shared = share()
+        if not is_shared and (DATA / "standby.signal").exists():
+            let_primary_go_first()
+        if os.fork():
+            os.execvp("patroni", ["patroni", str(CONFIG)])
+        watcher = Watcher(secrets, is_shared)
+        while True:
+            time.sleep(1)
+            attempt(watcher.watch)
+
+
+    main()
+  etc.patroni.primary.sh: |
+    # Runs psql, pg_dump or another client as postgres at the primary, from any member.
+    set -e
+    if [ "$(psql -XAtc 'SELECT pg_is_in_recovery()' 2>/dev/null)" != f ]; then
+      PGHOST=$(patronictl dsn --role primary | sed -n 's/^host=\([^ ]*\).*/\1/p')
+      PGPASSWORD=$(cat /etc/patroni/password-0/*)
+      export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
+    fi
+    exec "$@"
+  etc.patroni.stack.json: |
+    {
+      "founder": "postgresql-0",
+      "passwords": {
+        "postgres": "/etc/patroni/password-0/password",
+        "standby": "/etc/patroni/password-1/replication-password"
+      },
+      "databases": {},
+      "certificate": [
+        "/etc/patroni/tls/tls.crt",
+        "/etc/patroni/tls/tls.key"
+      ],
+      "shared": {
+        "ttl": 30,
+        "loop_wait": 5,
+        "retry_timeout": 10,
+        "failsafe_mode": true,
+        "synchronous_mode": "off",
+        "synchronous_mode_strict": false,
+        "ignore_slots": [
+          {
+            "type": "logical"
+          }
+        ],
+        "postgresql": {
+          "use_pg_rewind": true,
+          "parameters": {
+            "max_connections": null,
+            "max_locks_per_transaction": null,
+            "max_prepared_transactions": null,
+            "max_replication_slots": null,
+            "max_wal_senders": null,
+            "max_worker_processes": null,
+            "track_commit_timestamp": null,
+            "wal_keep_size": null,
+            "wal_level": null,
+            "wal_log_hints": null
+          }
+        }
+      },
+      "patroni": {
+        "kubernetes": {
+          "namespace": "production",
+          "labels": {},
+          "scope_label": "statefulstack.dev/patroni",
+          "role_label": "statefulstack.dev/state"
+        },
+        "postgresql": {
+          "listen": "*:5432",
+          "pgpass": "/var/run/postgresql/pgpass",
+          "use_unix_socket": true,
+          "use_unix_socket_repl": true,
+          "basebackup": {
+            "checkpoint": "fast"
+          },
+          "pg_hba": [
+            "local all,replication all trust",
+            "hostssl replication,postgres standby all scram-sha-256",
+            "hostssl all all all scram-sha-256"
+          ],
+          "parameters": {
+            "effective_cache_size": "1536MB",
+            "huge_pages": "off",
+            "maintenance_work_mem": "128MB",
+            "max_slot_wal_keep_size": "2560MB",
+            "max_wal_size": "1024MB",
+            "shared_buffers": "512MB",
+            "shared_preload_libraries": "",
+            "ssl": "on",
+            "ssl_cert_file": "/var/run/postgresql/tls.crt",
+            "ssl_key_file": "/var/run/postgresql/tls.key",
+            "unix_socket_directories": "/var/run/postgresql",
+            "work_mem": "5MB"
+          }
+        }
+      }
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: postgresql-tls-probe
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+data:
+  modules.yaml: |
+    modules:
+      certificate:
+        prober: tcp
+        tcp:
+          query_response: [{send: !!binary AAAACATSFi8=}, {expect_bytes: S}, {starttls: true}]
+          tls_config:
+            # It only reads the date, also that of a certificate which has ended.
+            insecure_skip_verify: true
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: postgresql-dashboard
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    grafana_dashboard: "1"
+data:
+  production.postgresql.json: |
+    {
+      "uid": "02d906999ac257f93ffdc9cd",
+      "title": "PostgreSQL production/postgresql",
+      "tags": ["statefulstack"],
+      "schemaVersion": 39,
+      "graphTooltip": 1,
+      "refresh": "1m",
+      "time": {"from": "now-3h", "to": "now"},
+      "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
+      "panels": [
+        {"title": "Pods ready","targets": [{"expr": "kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"postgresql\"}","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Disk used","targets": [{"expr": "1 - kubelet_volume_stats_available_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-postgresql-[0-9]+\"}\n/ kubelet_volume_stats_capacity_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-postgresql-[0-9]+\"}","legendFormat": "{{persistentvolumeclaim}}","refId": "A"}],"id": 2,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Primary","targets": [{"expr": "sum by (pod) (patroni_primary{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Replication lag","targets": [{"expr": "sum by (pod) (clamp_min(scalar(max(patroni_xlog_location{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"})) - patroni_xlog_replayed_location{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"}, 0) * patroni_replica{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Connections, of max_connections","targets": [{"expr": "sum by (pod) (pg_stat_database_numbackends{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"}) / max by (pod) (pg_settings_max_connections{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 5,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Commits","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_commit{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 6,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Rollbacks","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_rollback{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 7,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Longest transaction","targets": [{"expr": "max by (datname) (pg_stat_activity_max_tx_duration{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 8,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "s","min": 0},"overrides": []}},
+        {"title": "Locks","targets": [{"expr": "sum by (mode) (pg_locks_count{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"})","legendFormat": "{{mode}}","refId": "A"}],"id": 9,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Blocks that were not in shared_buffers","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_blks_read{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 10,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Size of databases","targets": [{"expr": "max by (datname) (pg_database_size_bytes{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 11,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Size of the WAL","targets": [{"expr": "sum by (pod) (pg_wal_size_bytes{namespace=\"production\",service=~\"postgresql-headless|postgresql-metrics|postgresql-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 12,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}}
+      ]
+    }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: postgresql-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+    statefulstack.dev/scrape: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+  - name: patroni
+    protocol: TCP
+    port: 8008
+    targetPort: 8008
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+    statefulstack.dev/state: primary
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+    statefulstack.dev/state: primary
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: postgresql-read
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+    statefulstack.dev/state: replica
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+    statefulstack.dev/state: replica
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    app.kubernetes.io/version: pg18.4-ts2.28.2-oss
+    statefulstack.dev/patroni: postgresql-patroni
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: postgresql-patroni
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: postgresql
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: postgresql
+        statefulstack.dev/patroni: postgresql-patroni
+      annotations:
+        statefulstack.dev/config-checksum: "809930054962719c7ac0ffe3c70334fd1e983a2fc4585c12618bd72efe6e78aa"
+    spec:
+      terminationGracePeriodSeconds: 120
+      serviceAccountName: postgresql
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      containers:
+      - name: postgresql
+        image: timescale/timescaledb-ha:pg18.4-ts2.28.2-oss
+        command:
+        - python3
+        - /etc/patroni/member.py
+        ports:
+        - name: postgresql
+          protocol: TCP
+          containerPort: 5432
+        - name: patroni
+          protocol: TCP
+          containerPort: 8008
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.podIP
+        - name: PATRONI_SCOPE
+          value: postgresql-patroni
+        - name: PATRONICTL_CONFIG_FILE
+          value: /var/run/postgresql/patroni.yml
+        - name: PGDATA
+          value: /home/postgres/pgdata/data
+        - name: PGUSER
+          value: postgres
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: 500m
+            ephemeral-storage: 1024Mi
+            memory: 2Gi
+        volumeMounts:
+        - name: data
+          mountPath: /home/postgres/pgdata
+        - name: scratch-tmp
+          mountPath: /tmp
+        - name: run
+          mountPath: /var/run/postgresql
+        - name: shm
+          mountPath: /dev/shm
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/member.py
+          subPath: etc.patroni.member.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/stack.json
+          subPath: etc.patroni.stack.json
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/primary.sh
+          subPath: etc.patroni.primary.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/collations.sh
+          subPath: etc.patroni.collations.sh
+        - name: secret-etc-patroni-tls
+          readOnly: true
+          mountPath: /etc/patroni/tls
+        - name: password-0
+          readOnly: true
+          mountPath: /etc/patroni/password-0
+        - name: password-1
+          readOnly: true
+          mountPath: /etc/patroni/password-1
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            port: patroni
+            path: /liveness
+          periodSeconds: 10
+          timeoutSeconds: 5
+        readinessProbe:
+          failureThreshold: 9
+          httpGet:
+            port: patroni
+            path: /readiness?lag=64MB
+          periodSeconds: 5
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 180
+          httpGet:
+            port: patroni
+            path: /liveness
+          periodSeconds: 5
+          timeoutSeconds: 5
+      volumes:
+      - name: scratch-tmp
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: run
+        emptyDir:
+          medium: Memory
+          sizeLimit: 16Mi
+      - name: shm
+        emptyDir:
+          medium: Memory
+          sizeLimit: 2Gi
+      - name: config
+        configMap:
+          name: postgresql-config
+      - name: secret-etc-patroni-tls
+        secret:
+          secretName: postgresql-tls
+      - name: password-0
+        secret:
+          items:
+          - key: password
+            path: password
+          secretName: postgresql
+      - name: password-1
+        secret:
+          items:
+          - key: replication-password
+            path: replication-password
+          secretName: postgresql
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: postgresql
+            app.kubernetes.io/name: postgresql
+            statefulstack.dev/patroni: postgresql-patroni
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: postgresql
+            app.kubernetes.io/name: postgresql
+            statefulstack.dev/patroni: postgresql-patroni
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      resources:
+        requests:
+          storage: 10Gi
+      accessModes:
+      - ReadWriteOnce
+  serviceName: postgresql-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: postgresql-patroni
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: postgresql-patroni
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 5432
+  - ports:
+    - protocol: TCP
+      port: 8008
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  - ports:
+    - protocol: TCP
+      port: 8008
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: postgresql
+          app.kubernetes.io/name: postgresql
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: postgresql
+          app.kubernetes.io/name: postgresql-metrics
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: postgresql
+          app.kubernetes.io/name: postgresql-tls-probe
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: postgresql-patroni
+  policyTypes:
+  - Ingress
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: postgresql-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/scrape: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/name: postgresql-metrics
+  ports:
+  - name: metrics
+    protocol: TCP
+    port: 9187
+    targetPort: 9187
+    appProtocol: http
+  clusterIP: None
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: postgresql-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql-metrics
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: postgresql
+        app.kubernetes.io/name: postgresql-metrics
+    spec:
+      serviceAccountName: postgresql
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: metrics
+        image: quay.io/prometheuscommunity/postgres-exporter:v0.19.1
+        ports:
+        - name: metrics
+          protocol: TCP
+          containerPort: 9187
+        env:
+        - name: DATA_SOURCE_URI
+          value: postgresql.production.svc.cluster.local:5432/postgres?connect_timeout=3&sslmode=require
+        - name: DATA_SOURCE_USER
+          value: postgres
+        - name: DATA_SOURCE_PASS_FILE
+          value: /etc/exporter/password
+        resources:
+          limits:
+            memory: 128Mi
+          requests:
+            cpu: 20m
+            memory: 128Mi
+        volumeMounts:
+        - name: password
+          readOnly: true
+          mountPath: /etc/exporter/password
+          subPath: password
+        readinessProbe:
+          failureThreshold: 3
+          periodSeconds: 10
+          tcpSocket:
+            port: metrics
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: password
+        secret:
+          items:
+          - key: password
+            path: password
+          secretName: postgresql
+      securityContext:
+        fsGroup: 65534
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65534
+        runAsNonRoot: true
+        runAsUser: 65534
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: postgresql-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 9187
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql-metrics
+  policyTypes:
+  - Ingress
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: postgresql-tls-probe
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/scrape: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/name: postgresql-tls-probe
+  ports:
+  - name: tls-probe
+    protocol: TCP
+    port: 9115
+    targetPort: 9115
+    appProtocol: http
+  clusterIP: None
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: postgresql-tls-probe
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql-tls-probe
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: postgresql
+        app.kubernetes.io/name: postgresql-tls-probe
+    spec:
+      serviceAccountName: postgresql
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: tls-probe
+        image: quay.io/prometheus/blackbox-exporter:v0.28.0
+        args:
+        - --config.file=/etc/tls-probe/modules.yaml
+        ports:
+        - name: tls-probe
+          protocol: TCP
+          containerPort: 9115
+        resources:
+          limits:
+            memory: 128Mi
+          requests:
+            cpu: 20m
+            memory: 128Mi
+        volumeMounts:
+        - name: modules
+          readOnly: true
+          mountPath: /etc/tls-probe
+        readinessProbe:
+          failureThreshold: 3
+          periodSeconds: 10
+          tcpSocket:
+            port: tls-probe
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: modules
+        configMap:
+          name: postgresql-tls-probe
+      securityContext:
+        fsGroup: 65534
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65534
+        runAsNonRoot: true
+        runAsUser: 65534
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: postgresql-tls-probe
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 9115
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql-tls-probe
+  policyTypes:
+  - Ingress
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    release: kube-prometheus-stack
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: postgresql
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/scrape: "true"
+  endpoints:
+  - port: patroni
+  - port: metrics
+  - port: tls-probe
+    params:
+      module:
+      - certificate
+      target:
+      - postgresql.production.svc.cluster.local:5432
+    path: /probe
+  jobLabel: app.kubernetes.io/instance
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: postgresql
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    release: kube-prometheus-stack
+spec:
+  groups:
+  - name: production/postgresql
+    rules:
+    - labels:
+        namespace: production
+        severity: critical
+        stack: postgresql
+      annotations:
+        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
+      alert: PostgreSQLDown
+      expr: |-
+        kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"postgresql"} == 0
+        and kube_statefulset_replicas{namespace="production",statefulset=~"postgresql"} > 0
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
+      alert: PostgreSQLMembersMissing
+      expr: |-
+        ((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"postgresql"} > 0)
+        < kube_statefulset_replicas{namespace="production",statefulset=~"postgresql"})
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"postgresql-[0-9]+"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+      alert: PostgreSQLMetricsMissing
+      expr: |-
+        probe_success{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0
+        or up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0
+        or absent(up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"})
+        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"postgresql"})
+      for: 15m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+      alert: PostgreSQLDiskFullSoon
+      expr: |-
+        kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-postgresql-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-postgresql-[0-9]+"} < 0.1
+        or kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-postgresql-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-postgresql-[0-9]+"} < 0.4
+        and predict_linear(kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-postgresql-[0-9]+"}[6h], 86400) < 0
+      for: 30m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+      alert: PostgreSQLDrainsBlocked
+      expr: |-
+        (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"postgresql"} == 0
+        and kube_poddisruptionbudget_status_expected_pods{namespace="production",poddisruptionbudget=~"postgresql"} > 0)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"postgresql-[0-9]+"} < 15 * 60)
+      for: 60m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "Clients will refuse it. Renew it in its Secret. If the Secret has a new one already, restart the pods. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: A server shows a certificate with less than 7 days left."
+      alert: PostgreSQLCertificateEndsSoon
+      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}[15m])) - time() < 7 * 86400
+      for: 15m
+    - labels:
+        namespace: production
+        severity: critical
+        stack: postgresql
+      annotations:
+        description: "Clients cannot write. Patroni needs the store of its lock, and a replica that is not far behind. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: No member is the primary."
+      alert: PostgreSQLNoPrimary
+      expr: sum(patroni_primary{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) == 0
+      for: 2m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "Its data is old, and a failover to it takes long or loses commits. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: {{ $labels.pod }} does not stream from the primary, or is more than 64 MB behind."
+      alert: PostgreSQLReplicaBehind
+      expr: |-
+        (patroni_replica{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} > patroni_postgres_streaming{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}
+        or scalar(max(patroni_xlog_location{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"})) - (patroni_xlog_replayed_location{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} > 0) > 64 * 2^20)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"postgresql-[0-9]+"} < 15 * 60)
+      for: 10m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "At the limit, new clients get errors. Make the pools of the applications smaller. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: More than 80% of max_connections are in use."
+      alert: PostgreSQLConnectionsNearlyUsed
+      expr: sum by (pod) (pg_stat_database_numbackends{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) > 0.8
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
+        description: "Clients may get no connection either. If the password of postgres has changed, delete this pod. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: The exporter {{ $labels.pod }} cannot log in."
+      alert: PostgreSQLLoginFails
+      expr: pg_up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0
+      for: 10m

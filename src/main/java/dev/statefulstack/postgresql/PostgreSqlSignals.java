@@ -1,0 +1,135 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.Panel;
+import dev.statefulstack.monitoring.Panel.Unit;
+import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Exporter;
+import dev.statefulstack.plan.Identity;
+import dev.statefulstack.plan.Member;
+import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Alerts and panels for Patroni's metrics, and for PostgreSQL's statistics views. Source: prometheus-community/postgres_exporter v0.19 README.md. */
+final class PostgreSqlSignals {
+    private static final List<Alert> ALERTS = List.of(
+            Alert.critical(
+                    "NoPrimary",
+                    2,
+                    "sum(patroni_primary{$own}) == 0",
+                    "No member is the primary.",
+                    "Clients cannot write. Patroni needs the store of its lock, and a replica that is not "
+                            + "far behind."),
+            Alert.warning(
+                            "ReplicaBehind",
+                            10,
+                            "patroni_replica{$own} > patroni_postgres_streaming{$own}\nor "
+                                    + "scalar(max(patroni_xlog_location{$own})) - (patroni_xlog_replayed_location{$own} > 0)"
+                                    + " > 64 * 2^20",
+                            "{{ $labels.pod }} does not stream from the primary, or is more than 64 MB behind.",
+                            "Its data is old, and a failover to it takes long or loses commits.")
+                    .exceptInUpdates(),
+            Alert.warning(
+                    "ConnectionsNearlyUsed",
+                    5,
+                    "sum by (pod) (pg_stat_database_numbackends{$own}) / max by (pod) "
+                            + "(pg_settings_max_connections{$own}) > 0.8",
+                    "More than 80% of max_connections are in use.",
+                    "At the limit, new clients get errors. Make the pools of the applications smaller."),
+            Alert.warning(
+                    "LoginFails",
+                    10,
+                    "pg_up{$own} == 0",
+                    "The exporter {{ $labels.pod }} cannot log in.",
+                    "Clients may get no connection either. If the password of postgres has changed, delete"
+                            + " this pod."));
+
+    private static final List<Panel> PANELS = List.of(
+            Panel.ofPods("Primary", Unit.NUMBER, "patroni_primary{$own}"),
+            Panel.ofPods(
+                    "Replication lag",
+                    Unit.BYTES,
+                    "clamp_min(scalar(max(patroni_xlog_location{$own})) - "
+                            + "patroni_xlog_replayed_location{$own}, 0) * patroni_replica{$own}"),
+            new Panel(
+                    "Connections, of max_connections",
+                    Unit.SHARE,
+                    "{{pod}}",
+                    "sum by (pod) (pg_stat_database_numbackends{$own}) / max by (pod) "
+                            + "(pg_settings_max_connections{$own})"),
+            Panel.by(
+                    "datname",
+                    "Commits",
+                    Unit.PER_SECOND,
+                    Panel.rate("pg_stat_database_xact_commit{$own,datname!~\"template.*\"}")),
+            Panel.by(
+                    "datname",
+                    "Rollbacks",
+                    Unit.PER_SECOND,
+                    Panel.rate("pg_stat_database_xact_rollback{$own,datname!~\"template.*\"}")),
+            new Panel(
+                    "Longest transaction",
+                    Unit.SECONDS,
+                    "{{datname}}",
+                    "max by (datname) (pg_stat_activity_max_tx_duration{$own,datname!~\"template.*\"})"),
+            Panel.by("mode", "Locks", Unit.NUMBER, "pg_locks_count{$own}"),
+            Panel.by(
+                    "datname",
+                    "Blocks that were not in shared_buffers",
+                    Unit.PER_SECOND,
+                    Panel.rate("pg_stat_database_blks_read{$own,datname!~\"template.*\"}")),
+            new Panel(
+                    "Size of databases",
+                    Unit.BYTES,
+                    "{{datname}}",
+                    "max by (datname) (pg_database_size_bytes{$own,datname!~\"template.*\"})"),
+            Panel.ofPods("Size of the WAL", Unit.BYTES, "pg_wal_size_bytes{$own}"));
+
+    private static final String IMAGE = "quay.io/prometheuscommunity/postgres-exporter:v0.19.1";
+    private static final String PASSWORD = "/etc/exporter/password";
+
+    /** The message SSLRequest, and the server's yes. */
+    private static final String BEFORE_TLS = "{send: !!binary AAAACATSFi8=}, {expect_bytes: S}";
+
+    private PostgreSqlSignals() {}
+
+    /** One exporter asks the primary. Where no Service leads to it, each member has one. */
+    static Signals of(Settings settings) {
+        List<Exporter> exporters = new ArrayList<>();
+        if (settings.options().find(PostgreSqlStack.ETCD) == null) {
+            exporters.add(exporter("metrics", settings.dns().service(settings.name()), settings));
+        } else {
+            for (Member member : Identity.only(settings.name(), settings.replicas(), settings.firstOrdinal())
+                    .members(settings.dns())) {
+                exporters.add(exporter("metrics-" + exporters.size(), member.host(), settings));
+            }
+        }
+        return new Signals("PostgreSQL", ALERTS, PANELS, exporters, List.of(PostgreSqlPlanner.API), BEFORE_TLS);
+    }
+
+    private static Exporter exporter(String purpose, String host, Settings settings) {
+        Env.SecretKey password = settings.options().get(PostgreSqlStack.SUPERUSER);
+        String mode = settings.options().find(PostgreSqlStack.TLS) == null ? "disable" : "require";
+        List<Env> env = List.of(
+                Env.of(
+                        "DATA_SOURCE_URI",
+                        host + ":" + Patroni.SQL_PORT + "/postgres?connect_timeout=3&sslmode=" + mode),
+                Env.of("DATA_SOURCE_USER", PostgreSqlConfig.SUPERUSER),
+                // From a file it drops a line break at the end, as the members do.
+                Env.of("DATA_SOURCE_PASS_FILE", PASSWORD));
+        Storage.Files file =
+                new Storage.Files("password", PASSWORD, Storage.Files.Source.SECRET, password.secret(), password.key());
+        return Exporter.of(
+                purpose,
+                9187,
+                IMAGE,
+                List.of(),
+                env,
+                List.of(file),
+                Port.named(PostgreSqlPlanner.SQL, Patroni.SQL_PORT, Port.Role.CLIENT, Port.Protocol.TCP));
+    }
+}
