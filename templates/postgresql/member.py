@@ -68,7 +68,7 @@ def share():
 def sql(script, **values):
     """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
     quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-             " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s")
+             " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s statement_timeout=0 search_path=pg_catalog")
     script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
     done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
                PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
@@ -200,7 +200,7 @@ def main():
         os.execvp("patroni", ["patroni", str(CONFIG)])
     watcher = Watcher(secrets, is_shared)
     while True:
-        time.sleep(1)
+        time.sleep(2)
         attempt(watcher.watch)
 
 
