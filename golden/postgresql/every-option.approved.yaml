@@ -97,6 +97,9 @@ data:
     [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
     psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
       PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
+    SET statement_timeout = 0;
+    -- The owner of the database may have functions with the same names.
+    SET search_path = pg_catalog;
     CREATE TEMP VIEW stale AS
       SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database
         WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
@@ -179,7 +182,7 @@ data:
     def sql(script, **values):
         """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
         quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s")
+                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s statement_timeout=0 search_path=pg_catalog")
         script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
         done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
                    PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
@@ -311,7 +314,7 @@ data:
             os.execvp("patroni", ["patroni", str(CONFIG)])
         watcher = Watcher(secrets, is_shared)
         while True:
-            time.sleep(1)
+            time.sleep(2)
             attempt(watcher.watch)
 
 
@@ -543,7 +546,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "86ee80c804057f51b8fc68d8c70e436b262d1227ac99b9dd86d709eb0fad77c0"
+        statefulstack.dev/config-checksum: "2973b93b951b4d032f1892e99865da70f5c8b54b4cb31bad50085f653a36e952"
     spec:
       terminationGracePeriodSeconds: 120
       serviceAccountName: shop
