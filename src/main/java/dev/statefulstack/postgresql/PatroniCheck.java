@@ -42,7 +42,8 @@ final class PatroniCheck implements Check {
     public void check(Inventory all) {
         for (Server server : Server.in(all.documents(), Patroni::runsIn)) {
             int grace = server.podInteger(30, "terminationGracePeriodSeconds");
-            if (grace < 30) {
+            // No time at all is a finding for every server.
+            if (grace > 0 && grace < 30) {
                 server.reportSet(
                         GRACE,
                         "spec.template.spec.terminationGracePeriodSeconds",

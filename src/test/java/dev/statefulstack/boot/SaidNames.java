@@ -1,6 +1,5 @@
 package dev.statefulstack.boot;
 
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.plan.DnsRecord;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import javax.naming.NamingException;
 
@@ -84,7 +84,8 @@ public record SaidNames(String stack, String namespace, List<DnsRecord> records)
                 addresses.addAll(backends.values());
                 assertThat(answer).startsWith(addresses.size() + " ");
             } else if (answer.contains("<dashed-address>")) {
-                backends.values().forEach(pod -> addresses.add(answer.replace("<dashed-address>", pod.replace('.', '-'))));
+                backends.values()
+                        .forEach(pod -> addresses.add(answer.replace("<dashed-address>", pod.replace('.', '-'))));
             } else if (record.type() == DnsRecord.Type.SRV) {
                 addresses.add(answer);
             } else {

@@ -37,6 +37,7 @@ class PostgreSqlCutOffNodesTest {
             promise.apply(scenario)
                     .expecting("the container shop ")
                     .stage("the primary is killed", () -> kill(scenario, members));
+            promise.apply(scenario).deleteByForce(members.primary());
 
             // The client's commands go through the kubelet of node-0.
             String primary = PODS.stream()
@@ -122,9 +123,9 @@ class PostgreSqlCutOffNodesTest {
                         .anyMatch(write -> server.test(write.getKey()) && write.getValue() > now));
     }
 
-    /** The answers of the API server, from the address of its Service. */
+    /** The answers of the API server. The way to it is local, which no rule can block. */
     private static String api(String pod) {
-        return "from 10.96.0.1 to " + pod;
+        return "from 10.200.0.100 to " + pod;
     }
 
     /** All kubelets share one network, so this one is paused instead. */

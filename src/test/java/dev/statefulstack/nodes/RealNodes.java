@@ -24,7 +24,8 @@ public final class RealNodes {
     public static final Duration LONG = Duration.ofMinutes(15);
 
     /** For a shell, up to the name of the class. */
-    static final String JAVA = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xms32m -cp '" + System.getProperty("java.class.path") + "' ";
+    static final String JAVA = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xms32m -cp '"
+            + System.getProperty("java.class.path") + "' ";
 
     private static @Nullable RealNodes running;
 

@@ -15,8 +15,14 @@ final class Resident {
 
     /** @param folder where it finds files */
     Resident(RealNodes cluster, Path folder) throws IOException {
-        ProcessBuilder java = cluster.script("run", "bash", "-c", "cd \"$0\" && exec " + RealNodes.JAVA + Resident.class.getName(), folder.toString());
-        client = new Client(java.redirectError(folder.resolve("commands.log").toFile()).start());
+        ProcessBuilder java = cluster.script(
+                "run",
+                "bash",
+                "-c",
+                "cd \"$0\" && exec " + RealNodes.JAVA + Resident.class.getName(),
+                folder.toString());
+        client = new Client(
+                java.redirectError(folder.resolve("commands.log").toFile()).start());
     }
 
     /** What it prints. The exit code has to be 0. */

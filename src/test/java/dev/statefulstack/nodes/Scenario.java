@@ -292,7 +292,11 @@ public final class Scenario implements AutoCloseable {
             rounds.look();
             assertThat(rounds.lastReport()).containsPattern(line);
         });
-        eventually("also when it asks the servers", () -> assertThat(run("statefulstack doctor -n production --ask-servers").out()).containsPattern(line));
+        eventually(
+                "also when it asks the servers",
+                () -> assertThat(run("statefulstack doctor -n production --ask-servers")
+                                .out())
+                        .containsPattern(line));
     }
 
     private void askServers() {

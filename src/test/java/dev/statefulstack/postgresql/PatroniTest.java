@@ -50,7 +50,7 @@ class PatroniTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        patroni-grace-short | Seconds: 30 | Seconds: 0
+        patroni-grace-short | Seconds: 30 | Seconds: 10
         patroni-readiness-primary | /readiness | /primary
         patroni-readiness-primary | /readiness | /leader
         patroni-readiness-primary | httpGet: {port: 8008, path: /readiness} | exec: {command: [curl, -f, "localhost:8008/master"]}
