@@ -393,6 +393,7 @@ spec:
         statefulstack.dev/config-checksum: "454df00279814f31dcf1a5ca71cd001fb43f8761cc61386890364dd10be06322"
     spec:
       terminationGracePeriodSeconds: 120
+      serviceAccountName: default
       automountServiceAccountToken: false
       enableServiceLinks: false
       containers:

@@ -165,9 +165,17 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
                 parts.certificates());
     }
 
-    /** The same plan for members that call the API server. */
+    /**
+     * The same plan for members that may call the API server. Without grants they name the default account: pods keep an
+     * earlier one that their manifest no longer names.
+     */
     public Plan withRights(List<Rights.Grant> grants) {
-        return new Plan(site, labels, placement.withRights(labels.stack(), grants), protection, parts);
+        return new Plan(
+                site,
+                labels,
+                placement.withRights(grants.isEmpty() ? "default" : labels.stack(), grants),
+                protection,
+                parts);
     }
 
     /** The same plan with these tasks. */

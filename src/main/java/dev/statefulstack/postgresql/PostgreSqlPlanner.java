@@ -86,11 +86,11 @@ final class PostgreSqlPlanner {
         Role all = group.identity().role();
         List<Port> ports = Port.withRole(group.ports(), Port.Role.CLIENT);
         Plan plan = members.withGroups(List.of(group.withStorage(storage(group.storage()))))
-                .without(ServicePlan.Kind.CLIENTS);
+                .without(ServicePlan.Kind.CLIENTS)
+                .withRights(etcd == null ? rights() : List.of());
         if (etcd == null) {
-            plan = plan.withRights(rights())
-                    .withService(new ServicePlan(
-                            settings.name(), ServicePlan.Kind.CLIENTS, all.with(Labels.STATE, Labels.PRIMARY), ports));
+            plan = plan.withService(new ServicePlan(
+                    settings.name(), ServicePlan.Kind.CLIENTS, all.with(Labels.STATE, Labels.PRIMARY), ports));
         }
         Role readers = etcd == null && settings.replicas() > 1 ? all.with(Labels.STATE, "replica") : all;
         plan = plan.withService(new ServicePlan(reads, ServicePlan.Kind.CLIENTS, readers, ports));

@@ -178,7 +178,10 @@ final class Requirements {
                     Collections.singletonMap(".dockerconfigjson", "the credentials of the registry"),
                     stack(document)));
         }
-        addNamed(document, Kind.SERVICE_ACCOUNT, "ServiceAccount", Nodes.text(template, "spec", "serviceAccountName"));
+        String account = Nodes.text(template, "spec", "serviceAccountName");
+        if (!account.equals("default")) {
+            addNamed(document, Kind.SERVICE_ACCOUNT, "ServiceAccount", account);
+        }
         addNamed(document, Kind.PRIORITY_CLASS, "PriorityClass", Nodes.text(template, "spec", "priorityClassName"));
         Nodes.strings(template, "spec", "nodeSelector").forEach((key, value) -> nodeLabel(document, key, value));
         for (MapNode spread : Nodes.maps(template, "spec", "topologySpreadConstraints")) {

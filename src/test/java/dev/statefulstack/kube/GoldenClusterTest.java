@@ -80,7 +80,7 @@ class GoldenClusterTest {
         TreeSet<String> accounts = new TreeSet<>();
         for (Field object : Manifests.read(stack.yaml()).documents()) {
             Field account = object.get("spec", "template", "spec", "serviceAccountName");
-            if (account.present()) {
+            if (account.present() && !account.text().equals("default")) {
                 accounts.add(account.text());
             }
         }

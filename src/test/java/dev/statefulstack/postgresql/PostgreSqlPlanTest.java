@@ -68,7 +68,8 @@ class PostgreSqlPlanTest {
     @Test
     void membersThatCannotWorkTogetherStopFirst() throws IOException {
         assertThat(plan(SHOP.yaml(), SHOP.leaderIn(ETCD.clientView()).yaml()))
-                .contains("patroni-store-changed", "--replicas=0");
+                .contains("patroni-store-changed", "--replicas=0")
+                .doesNotContain("service-account-kept");
         assertThat(plan(SHOP.yaml(), SHOP.replicationPassword("other", "key").yaml()))
                 .contains("--replicas=0");
     }
