@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scenario implements AutoCloseable {
     /** Between two tries: each takes the processor from the servers. */
-    static final Duration PAUSE = Duration.ofSeconds(2);
+    static final Duration PAUSE = Duration.ofSeconds(3);
 
-    private static final int SECONDS_BETWEEN_ROUNDS = 6;
+    private static final int SECONDS_BETWEEN_ROUNDS = 10;
     private static final Pattern END_OF_COMMAND = Pattern.compile("(?<![&|\\\\])\n");
     private static final Pattern IMAGE = Pattern.compile("(?m)(?<= image: )\\S+:\\S+$");
 

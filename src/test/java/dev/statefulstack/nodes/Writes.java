@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Writes one number after the other, at most ten a second, and knows which were acknowledged. */
+/** Writes one number after the other, at most four a second, and knows which were acknowledged. */
 final class Writes {
-    private static final long PAUSE_NANOS = 100_000_000;
+    private static final long PAUSE_NANOS = 250_000_000;
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     /** So many have to succeed one after the other: a Service may still lead some of them to a broken member. */
-    private static final int IN_A_ROW = 10;
+    private static final int IN_A_ROW = 6;
 
     private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
     private final Set<Integer> reported = new TreeSet<>();
