@@ -12,6 +12,10 @@ import java.util.regex.Pattern;
 /** A pod with its status. */
 record Pod(Document document) {
     private static final Pattern TIME = Pattern.compile("([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2})");
+    private static final Pattern SECOND = Pattern.compile(":(\\d\\d)Z$");
+
+    /** Seconds until a container without a probe counts as ready. */
+    private static final int KUBELETS_DELAY = 2;
 
     String name() {
         return document.name();
@@ -102,6 +106,22 @@ record Pod(Document document) {
         long days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * (months % 12) + 2) / 5;
         return ((days + Long.parseLong(parts.group(3))) * 24 + Long.parseLong(parts.group(4))) * 60
                 + Long.parseLong(parts.group(5));
+    }
+
+    /** Whether it has become ready later in this run of the container than the last run ended: what ended that one is over. */
+    boolean hasRecovered(MapNode container) {
+        long lasted = seconds(Nodes.text(container, "lastState", "terminated", "startedAt"), Nodes.text(container, "lastState", "terminated", "finishedAt"));
+        long untilReady = seconds(Nodes.text(container, "state", "running", "startedAt"), Nodes.text(condition("Ready"), "lastTransitionTime"));
+        return isReady() && lasted >= 0 && untilReady > lasted + KUBELETS_DELAY;
+    }
+
+    /** Between two times; negative where one is not known. */
+    private static long seconds(String from, String to) {
+        Matcher first = SECOND.matcher(from);
+        Matcher last = SECOND.matcher(to);
+        return first.find() && last.find()
+                ? 60 * (minute(to) - minute(from)) + Long.parseLong(last.group(1)) - Long.parseLong(first.group(1))
+                : -1;
     }
 
     boolean hasStarted() {

@@ -227,7 +227,7 @@ final class PodReasons {
         // A running one may have ended once, long ago.
         boolean isRunningWell = Nodes.find(container, "state", "running") != null
                 && live.sees("Event")
-                && live.said(pod.document(), "BackOff").isEmpty();
+                && (live.said(pod.document(), "BackOff").isEmpty() || pod.hasRecovered(container));
         if (waits.isEmpty() && (ended.isEmpty() || ended.equals("Completed") || isRunningWell)) {
             return null;
         }

@@ -3,6 +3,7 @@ package dev.statefulstack.doctor;
 import dev.statefulstack.doctor.Reason.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Pods that the set does not make, or does not replace. */
 final class RolloutReasons {
@@ -11,6 +12,9 @@ final class RolloutReasons {
 
     /** Minutes after which servers that wait for nobody are ready. */
     private static final int USUAL_START = 10;
+
+    /** What Kubernetes says of every new claim until its volume is made. */
+    private static final Pattern NEW_VOLUME = Pattern.compile("(?i)waiting for a volume to be created|unbound immediate PersistentVolumeClaims");
 
     private RolloutReasons() {}
 
@@ -122,7 +126,7 @@ final class RolloutReasons {
         } else {
             boolean isStuck = waiting.stream()
                     .map(pod -> new PodReasons(members.live(), pod).first())
-                    .anyMatch(reason -> reason != null && reason.kind().compareTo(Kind.WAITS) < 0);
+                    .anyMatch(reason -> reason != null && reason.kind().compareTo(Kind.WAITS) < 0 && !NEW_VOLUME.matcher(reason.what()).find());
             reasons.add(members.reason(
                     Kind.FOLLOWS,
                     "the update " + (isStuck ? "stands still: " : "waits: ") + count + " do not have the last change",

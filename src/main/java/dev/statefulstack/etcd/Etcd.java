@@ -46,9 +46,9 @@ public final class Etcd {
             .readiness(new ServerFacts.Readiness(List.of("etcdctl endpoint health"), "/health"))
             .endings(
                     // etcd-io/etcd server/etcdserver/bootstrap.go. Until the pod is told to join, each start can leave
-                    // files.
+                    // files. A member that is told to join says the second: etcd-io/raft log.go.
                     new Ending(
-                            "has already been bootstrapped",
+                            "has already been bootstrapped|raft log corrupted, truncated, or lost",
                             "the cluster still counts this member, whose data is gone. Remove it with etcdctl member remove,"
                                     + " apply --initial-cluster-state=existing (a stack does so after .founded()), add it with"
                                     + " etcdctl member add, and delete the pod and its claim",

@@ -46,6 +46,23 @@ class LastWordsTest {
                 """)).startsWith("[1]: max virtual memory areas vm.max_map_count [65530] is too low");
     }
 
+    /** As etcd 3.6 ends with an empty disk. */
+    @Test
+    void aTraceOfGoSaysNothing() {
+        String log = """
+                panic: tocommit(1676) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?
+                goroutine 149 [running]:
+                go.uber.org/zap/zapcore.CheckWriteAction.OnWrite(0x0?, 0x0?, {0x0?, 0x0?, 0x29ca915dcf40?})
+                	go.uber.org/zap@v1.27.0/zapcore/entry.go:196 +0x4e
+                go.etcd.io/raft/v3.(*node).run(0x29ca91344420)
+                	go.etcd.io/raft/v3@v3.6.0/node.go:399 +0x953
+                created by go.etcd.io/raft/v3.RestartNode in goroutine 1
+                	go.etcd.io/raft/v3@v3.6.0/node.go:287 +0xe5
+                """;
+        assertThat(LastWords.of(log)).startsWith("panic: tocommit(1676) is out of range");
+        assertThat(LastWords.known(log, endings().toList())).isNotNull();
+    }
+
     @Test
     void jsonIsRead() {
         String end =

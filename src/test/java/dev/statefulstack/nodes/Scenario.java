@@ -183,8 +183,8 @@ public final class Scenario implements AutoCloseable {
     }
 
     public void deleteByForce(String pod) {
-        stage(
-                "a pod is deleted by force",
+        // The former server may still hold the lock of the data.
+        expecting("the container \\S+ ends again and again").stage("a pod is deleted by force",
                 () -> type("kubectl -n production delete pod " + pod + " --force --grace-period=0"));
     }
 
@@ -211,8 +211,6 @@ public final class Scenario implements AutoCloseable {
 
     /** The commands of Day 90, as a part of a stage. */
     public void deleteDisk(String pod) {
-        // Kubernetes deletes the claim only after the pod, and cannot make the next pod before.
-        expecting(".*(pvc|persistentvolumeclaim) \\S+ is being deleted");
         type(Pages.block("day-90", "delete pvc").replace("cassandra-1", pod));
     }
 
