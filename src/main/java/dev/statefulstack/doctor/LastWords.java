@@ -13,8 +13,8 @@ final class LastWords {
     /** Where an exception came from, and lines that only say that there was an error. */
     private static final Pattern NOTHING = Pattern.compile(
             "|at \\S+\\(.*|[\\w.$]+(Exception|Error):?|\\.\\.\\. \\d+ (more|common frames omitted)|.* did not exit normally.*|.* died while starting up.*"
-            // The same in Go.
-            + "|goroutine \\d+ .*]:|\\S+\\.(go|s):\\d+( \\+0x\\w+)?|created by \\S+( in goroutine \\d+)?|\\S+\\([{}, .?_x0-9a-f]*\\)");
+                    // The same in Go.
+                    + "|goroutine \\d+ .*]:|\\S+\\.(go|s):\\d+( \\+0x\\w+)?|created by \\S+( in goroutine \\d+)?|\\S+\\([{}, .?_x0-9a-f]*\\)");
 
     /** A server that stops because of an error goes on to tell how it stops. */
     private static final Pattern HARMLESS =

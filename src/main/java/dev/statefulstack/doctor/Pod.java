@@ -110,8 +110,12 @@ record Pod(Document document) {
 
     /** Whether it has become ready later in this run of the container than the last run ended: what ended that one is over. */
     boolean hasRecovered(MapNode container) {
-        long lasted = seconds(Nodes.text(container, "lastState", "terminated", "startedAt"), Nodes.text(container, "lastState", "terminated", "finishedAt"));
-        long untilReady = seconds(Nodes.text(container, "state", "running", "startedAt"), Nodes.text(condition("Ready"), "lastTransitionTime"));
+        long lasted = seconds(
+                Nodes.text(container, "lastState", "terminated", "startedAt"),
+                Nodes.text(container, "lastState", "terminated", "finishedAt"));
+        long untilReady = seconds(
+                Nodes.text(container, "state", "running", "startedAt"),
+                Nodes.text(condition("Ready"), "lastTransitionTime"));
         return isReady() && lasted >= 0 && untilReady > lasted + KUBELETS_DELAY;
     }
 

@@ -14,7 +14,8 @@ final class RolloutReasons {
     private static final int USUAL_START = 10;
 
     /** What Kubernetes says of every new claim until its volume is made. */
-    private static final Pattern NEW_VOLUME = Pattern.compile("(?i)waiting for a volume to be created|unbound immediate PersistentVolumeClaims");
+    private static final Pattern NEW_VOLUME =
+            Pattern.compile("(?i)waiting for a volume to be created|unbound immediate PersistentVolumeClaims");
 
     private RolloutReasons() {}
 
@@ -126,7 +127,9 @@ final class RolloutReasons {
         } else {
             boolean isStuck = waiting.stream()
                     .map(pod -> new PodReasons(members.live(), pod).first())
-                    .anyMatch(reason -> reason != null && reason.kind().compareTo(Kind.WAITS) < 0 && !NEW_VOLUME.matcher(reason.what()).find());
+                    .anyMatch(reason -> reason != null
+                            && reason.kind().compareTo(Kind.WAITS) < 0
+                            && !NEW_VOLUME.matcher(reason.what()).find());
             reasons.add(members.reason(
                     Kind.FOLLOWS,
                     "the update " + (isStuck ? "stands still: " : "waits: ") + count + " do not have the last change",

@@ -221,17 +221,21 @@ class DoctorTest {
     /** The event of its restarts stays for an hour. */
     @Test
     void aServerThatGotFurtherThanBeforeHasRecovered() {
-        String pod = container(1, "lastState: {terminated: {reason: Error, exitCode: 1, startedAt: '2026-12-21T10:00:50Z',"
-                + " finishedAt: '2026-12-21T10:01:05Z'}}, state: {running: {startedAt: '2026-12-21T10:02:00Z'}}")
+        String pod = container(
+                        1,
+                        "lastState: {terminated: {reason: Error, exitCode: 1, startedAt: '2026-12-21T10:00:50Z',"
+                                + " finishedAt: '2026-12-21T10:01:05Z'}}, state: {running: {startedAt: '2026-12-21T10:02:00Z'}}")
                 .replace("status: \"False\"", "status: \"True\", lastTransitionTime: '2026-12-21T10:02:30Z'");
         String backOff = event("Pod", "db-1", "BackOff", "restarting");
         assertThat(examine(SET, REST, ready(0), pod, backOff)).hasLineCount(1);
-        assertThat(examine(SET, REST, ready(0), pod.replace("10:02:30", "10:02:10"), backOff)).contains("ends again and again");
+        assertThat(examine(SET, REST, ready(0), pod.replace("10:02:30", "10:02:10"), backOff))
+                .contains("ends again and again");
     }
 
     @Test
     void anUpdateWaitsForANewVolume() {
-        String asked = event("PersistentVolumeClaim", "data-db-1", "ExternalProvisioning", "Waiting for a volume to be created");
+        String asked = event(
+                "PersistentVolumeClaim", "data-db-1", "ExternalProvisioning", "Waiting for a volume to be created");
         assertThat(examine(SET, REST, pod(0, "r1", "True", "]"), waits(1).replace("Bound", "Pending"), asked))
                 .contains("has no volume", "- the update waits: ");
     }

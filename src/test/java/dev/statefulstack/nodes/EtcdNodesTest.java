@@ -27,7 +27,8 @@ class EtcdNodesTest {
             scenario.update("an update", FOUNDED.yaml());
             scenario.expecting("the container etcd ends again and again").stage("the disk of etcd-0 is lost", () -> {
                 scenario.deleteDisk("etcd-0");
-                scenario.awaitCause("pod etcd-0: the container etcd ends again and again.*\\n  why: +the cluster still counts");
+                scenario.awaitCause(
+                        "pod etcd-0: the container etcd ends again and again.*\\n  why: +the cluster still counts");
                 String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
                         .strip();
                 scenario.type(Pages.block("day-90", "member remove").replace(" ID", " " + id));
@@ -49,7 +50,7 @@ class EtcdNodesTest {
                             .yaml());
             scenario.afterEachStage(() -> members(scenario, 3));
             // A member ends when it is removed.
- scenario.expecting("the container etcd ends").update("three again", FOUNDED.yaml());
+            scenario.expecting("the container etcd ends").update("three again", FOUNDED.yaml());
         }
     }
 

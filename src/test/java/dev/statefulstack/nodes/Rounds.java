@@ -28,8 +28,8 @@ final class Rounds {
                     + "|its init container \\S+ has not ended|its claim \\S+ has no volume: Waiting for a volume"
                     + "|no node takes it: .* unbound immediate PersistentVolumeClaims"
                     // Kubernetes deletes a claim only after its pod, and cannot make the next pod before.
- + "|.*(pvc|persistentvolumeclaim) \\S+ is being deleted"
- + "|the update waits: |the budget \\S+ lets no pod go until more are ready"
+                    + "|.*(pvc|persistentvolumeclaim) \\S+ is being deleted"
+                    + "|the update waits: |the budget \\S+ lets no pod go until more are ready"
                     + "|clients of the Service \\S+ get no answer: |the StatefulSet \\S+ of the same system does not work";
 
     private static final Pattern REASON = Pattern.compile("(?m)^  (?:cause: |- )(?:pods? [^:]*: )?(.*)$");

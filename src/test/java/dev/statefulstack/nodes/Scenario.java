@@ -184,8 +184,10 @@ public final class Scenario implements AutoCloseable {
 
     public void deleteByForce(String pod) {
         // The former server may still hold the lock of the data.
-        expecting("the container \\S+ ends again and again").stage("a pod is deleted by force",
-                () -> type("kubectl -n production delete pod " + pod + " --force --grace-period=0"));
+        expecting("the container \\S+ ends again and again")
+                .stage(
+                        "a pod is deleted by force",
+                        () -> type("kubectl -n production delete pod " + pod + " --force --grace-period=0"));
     }
 
     public void drainNodeOf(String pod) {
