@@ -48,12 +48,16 @@ class CassandraNodesTest {
             scenario.typeStepsFrom(three.image("cassandra:4.1.11").yaml());
             scenario.expecting("the container cassandra ends again and again")
                     .stage("the disk of cassandra-2 is lost", () -> {
-                        scenario.deleteDisk("cassandra-2");
-                        scenario.awaitCause("pod cassandra-2: the container cassandra ends again and again");
                         List<String> commands =
                                 Pages.block("cassandra", "removenode").lines().toList();
-                        String id = scenario.type(commands.get(0) + " | awk '/^DN/ { print $(NF - 1) }'")
+                        scenario.deleteDisk("cassandra-2");
+                        String id = scenario.type("until " + commands.get(0)
+                                        + " | grep ^DN >down; do sleep 3; done; awk '{ print $(NF - 1) }' down")
                                 .strip();
+                        // Its first try fails.
+                        scenario.type("kubectl -n production wait pod/cassandra-2 --for=create --timeout=10m");
+                        scenario.type(
+                                "kubectl -n production wait pod/cassandra-2 --timeout=10m --for=jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}'");
                         scenario.type(commands.get(1).replace("HOST-ID", id));
                     });
             hasItsOwnCopy(scenario, "cassandra-2");
