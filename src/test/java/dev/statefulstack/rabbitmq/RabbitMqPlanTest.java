@@ -22,6 +22,7 @@ class RabbitMqPlanTest {
         assertThat(commands(THREE.yaml(), five))
                 .containsExactly(
                         "kubectl apply -f new.yaml",
+                        "kubectl -n production rollout status statefulset/rabbitmq",
                         "kubectl -n production exec rabbitmq-0 -c rabbitmq -- rabbitmq-queues grow"
                                 + " rabbit@rabbitmq-3.rabbitmq-headless.production.svc.cluster.local all",
                         "kubectl -n production exec rabbitmq-0 -c rabbitmq -- rabbitmq-queues grow"
