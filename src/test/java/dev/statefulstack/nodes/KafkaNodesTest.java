@@ -47,6 +47,8 @@ class KafkaNodesTest {
         try (Scenario scenario = new Scenario("kafka")) {
             Client client = start(scenario, "combined-apache-4.4-plaintext");
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
+            // The budget still covers the pod that leaves, whose StatefulSet is gone.
+            scenario.expecting("the budget kafka lets no pod go, although");
             scenario.update("three again", THREE.yaml());
             assertThat(client.insist("brokers", BOOTSTRAP).split(",")).hasSize(3);
             scenario.stage(
