@@ -16,7 +16,7 @@ final class KafkaSignals {
                     "sum(kafka_controller_kafkacontroller_activecontrollercount{$own}) == 0",
                     "No controller leads the quorum.",
                     "Topics cannot change, and partitions of a lost broker get no new leader. More than "
-                            + "half of the controllers must run."),
+                            + "half of the controllers must run.").exceptIfUnread(),
             Alert.critical(
                     "PartitionsOffline",
                     5,

@@ -22,6 +22,12 @@ public record Alert(
         return new Alert(name, "warning", minutes, query, means, next, false);
     }
 
+    /** The same, silent while a ready member tells Prometheus nothing: it may be the leader that seems to be missing. */
+    public Alert exceptIfUnread() {
+        String unread = "up{$own,service=~\".*-headless\"} == 0 and on (namespace, pod) kube_pod_status_ready{condition=\"true\"} == 1";
+        return new Alert(name, severity, minutes, query + "\nunless on () (" + unread + ")", means, next, isNormalInUpdates);
+    }
+
     /** The same, silent while the stack gets new pods: an update of many members takes longer than any fixed time. */
     public Alert exceptInUpdates() {
         return new Alert(name, severity, minutes, query, means, next, true);

@@ -1,5 +1,6 @@
 package dev.statefulstack.monitoring;
 
+import java.util.Set;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
@@ -61,10 +62,16 @@ final class KubernetesSignals {
     /**
      * Those that fit the stack.
      *
-     * @param isScraped whether it has metrics of its own
+     * @param services through which Prometheus reads it
      * @param isProbed whether its certificate is read
      */
-    List<Alert> alerts(boolean isScraped, boolean isProbed) {
+    List<Alert> alerts(Set<String> services, boolean isProbed) {
+StringBuilder missing = new StringBuilder(isProbed ? "probe_success{$own} == 0\nor " : "");
+for (String service : services) {
+ // A pod without an address is no target.
+ missing.append("absent(up{namespace=\"" + namespace + "\",service=\"" + service + "\"})\nor ");
+}
+missing.append(services.isEmpty() ? "" : "up{$own} == 0\nor ");
         String set = "{{ $labels.statefulset }}{{ $labels.deployment }}";
         String wanted = ofWorkloads("kube_statefulset_replicas", "kube_deployment_spec_replicas");
         List<Alert> alerts = new ArrayList<>();

@@ -49,7 +49,7 @@ public final class Monitoring {
                 }
             }
         }
-        alerts.addAll(kubernetes.alerts(!services.isEmpty(), probe != null));
+        
         if (probe != null) {
             Exporter prober = probe.exporter();
             exporters.add(prober);
@@ -57,7 +57,8 @@ public final class Monitoring {
             services.add(prober.access(plan.labels().stack()).name());
             alerts.add(CertificateProbe.ALERT);
         }
-        alerts.addAll(signals.alerts());
+        alerts.addAll(0, kubernetes.alerts(services, probe != null));
+alerts.addAll(signals.alerts());
     }
 
     /** The names of all alerts, also of those that the user leaves out. */

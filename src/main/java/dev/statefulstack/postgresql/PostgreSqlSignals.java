@@ -23,7 +23,7 @@ final class PostgreSqlSignals {
                     "sum(patroni_primary{$own}) == 0",
                     "No member is the primary.",
                     "Clients cannot write. Patroni needs the store of its lock, and a replica that is not "
-                            + "far behind."),
+                            + "far behind.").exceptIfUnread(),
             Alert.warning(
                             "ReplicaBehind",
                             10,
@@ -46,7 +46,7 @@ final class PostgreSqlSignals {
                     "pg_up{$own} == 0",
                     "The exporter {{ $labels.pod }} cannot log in.",
                     "Clients may get no connection either. If the password of postgres has changed, delete"
-                            + " this pod."));
+                            + " this pod. No line of .hba(...) may keep postgres out."));
 
     private static final List<Panel> PANELS = List.of(
             Panel.ofPods("Primary", Unit.NUMBER, "patroni_primary{$own}"),

@@ -15,7 +15,7 @@ final class ZooKeeperSignals {
                     3,
                     "count(up{$own} == 1)\nunless on () synced_followers{$own}",
                     "No server leads the ensemble.",
-                    "Clients can neither read nor write. More than half of the servers must run."),
+                    "Clients can neither read nor write. More than half of the servers must run.").exceptIfUnread(),
             Alert.warning(
                             "FollowersBehind",
                             5,

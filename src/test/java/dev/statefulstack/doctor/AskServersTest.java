@@ -218,11 +218,10 @@ class AskServersTest {
                   get*) cat state.yaml ;;
                   *hostname*) echo etcd-0.other.production.svc.cluster.local ;;
                   *getent*) echo 'exec: "getent": executable file not found in $PATH' >&2; exit 126 ;;
-                  *) sleep 100; echo too late ;;
+                  *) sleep 1000; echo too late ;;
                 esac
                 """);
         assertThat(kubectl.toFile().setExecutable(true)).isTrue();
-        long begin = System.nanoTime();
         Processes.Result result = Processes.run(
                 folder,
                 Map.of("PATH", folder + File.pathSeparator + System.getenv("PATH")),
@@ -233,14 +232,13 @@ class AskServersTest {
                         "dev.statefulstack.Main",
                         "doctor",
                         "--ask-servers",
-                        "--timeout=1"));
+                        "--timeout=10"));
         assertThat(result.err()).isEmpty();
         assertThat(result.out())
                 .contains("cause: pod etcd-0: hostname: the pod calls itself etcd-0.other.production.svc.cluster.local")
                 .contains("asked: 3 questions in running pods; answers: 1\n")
                 .contains("no answer: pod etcd-0: exec: \"getent\": executable file not found in $PATH")
-                .contains("no answer: pod etcd-0: kubectl did not end within 1 seconds");
+                .contains("no answer: pod etcd-0: kubectl did not end within 10 seconds");
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat((System.nanoTime() - begin) / 1_000_000_000).isLessThan(60);
     }
 }

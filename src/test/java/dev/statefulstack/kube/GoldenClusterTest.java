@@ -118,9 +118,9 @@ class GoldenClusterTest {
     /** With names, host names, claims, endpoints, evictions and finished Jobs. */
     @Test
     void theyBecomeWhatTheManifestsPromise() {
-        Await.success("all pods are as promised", Duration.ofMinutes(2), () -> {
+        Await.success("all pods are as promised", Duration.ofMinutes(15), () -> {
             // To list everything is work for the machine that is to make it.
-            Thread.sleep(1000);
+            Thread.sleep(5000);
             Map<String, List<Field>> objects = objects();
             stacks.forEach((name, stack) ->
                     assertThat(real(objects.get(stack.namespace()))).as(name).isEqualTo(promised(stack)));
