@@ -622,9 +622,9 @@ spec:
         summary: "production/cassandra: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
       alert: CassandraMetricsMissing
       expr: |-
-        up{namespace="production",service=~"cassandra-headless"} == 0
-        or absent(up{namespace="production",service=~"cassandra-headless"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"cassandra"})
+        absent(up{namespace="production",service="cassandra-headless"})
+        or up{namespace="production",service=~"cassandra-headless"} == 0
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"cassandra"})
       for: 15m
     - labels:
         namespace: production

@@ -744,9 +744,10 @@ spec:
       alert: ElasticsearchMetricsMissing
       expr: |-
         probe_success{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"} == 0
+        or absent(up{namespace="production",service="elasticsearch-metrics"})
+        or absent(up{namespace="production",service="elasticsearch-tls-probe"})
         or up{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"} == 0
-        or absent(up{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"elasticsearch"})
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"elasticsearch"})
       for: 15m
     - labels:
         namespace: production

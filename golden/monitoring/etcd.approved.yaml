@@ -351,9 +351,9 @@ spec:
         summary: "production/etcd: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
       alert: EtcdMetricsMissing
       expr: |-
-        up{namespace="production",service=~"etcd-headless"} == 0
-        or absent(up{namespace="production",service=~"etcd-headless"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"etcd"})
+        absent(up{namespace="production",service="etcd-headless"})
+        or up{namespace="production",service=~"etcd-headless"} == 0
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"etcd"})
       for: 15m
     - labels:
         namespace: production

@@ -696,9 +696,9 @@ spec:
         summary: "production/kafka: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
       alert: KafkaMetricsMissing
       expr: |-
-        up{namespace="production",service=~"kafka-headless"} == 0
-        or absent(up{namespace="production",service=~"kafka-headless"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"kafka"})
+        absent(up{namespace="production",service="kafka-headless"})
+        or up{namespace="production",service=~"kafka-headless"} == 0
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"kafka"})
       for: 15m
     - labels:
         namespace: production
@@ -736,7 +736,9 @@ spec:
         description: "Topics cannot change, and partitions of a lost broker get no new leader. More than half of the controllers must run. To look: statefulstack doctor -n production --ask-servers"
         summary: "production/kafka: No controller leads the quorum."
       alert: KafkaNoController
-      expr: sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="production",service=~"kafka-headless"}) == 0
+      expr: |-
+        sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="production",service=~"kafka-headless"}) == 0
+        unless on () (up{namespace="production",service=~"kafka-headless",service=~".*-headless"} == 0 and on (namespace, pod) kube_pod_status_ready{condition="true"} == 1)
       for: 3m
     - labels:
         namespace: production

@@ -97,6 +97,9 @@ data:
     [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
     psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
       PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
+    SET statement_timeout = 0;
+    -- The owner of the database may have functions with the same names.
+    SET search_path = pg_catalog;
     CREATE TEMP VIEW stale AS
       SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database
         WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
@@ -179,7 +182,7 @@ data:
     def sql(script, **values):
         """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
         quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s")
+                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s statement_timeout=0 search_path=pg_catalog")
         script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
         done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
                    PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
@@ -311,7 +314,7 @@ data:
             os.execvp("patroni", ["patroni", str(CONFIG)])
         watcher = Watcher(secrets, is_shared)
         while True:
-            time.sleep(1)
+            time.sleep(2)
             attempt(watcher.watch)
 
 
@@ -567,7 +570,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: postgresql-patroni
       annotations:
-        statefulstack.dev/config-checksum: "809930054962719c7ac0ffe3c70334fd1e983a2fc4585c12618bd72efe6e78aa"
+        statefulstack.dev/config-checksum: c5f004b6cf04bb4b91045c46b8f0c487a81360cbfdb3b96dedbd6cd933523e33
     spec:
       terminationGracePeriodSeconds: 120
       serviceAccountName: postgresql
@@ -1139,9 +1142,11 @@ spec:
       alert: PostgreSQLMetricsMissing
       expr: |-
         probe_success{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0
+        or absent(up{namespace="production",service="postgresql-headless"})
+        or absent(up{namespace="production",service="postgresql-metrics"})
+        or absent(up{namespace="production",service="postgresql-tls-probe"})
         or up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0
-        or absent(up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"postgresql"})
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"postgresql"})
       for: 15m
     - labels:
         namespace: production
@@ -1189,7 +1194,9 @@ spec:
         description: "Clients cannot write. Patroni needs the store of its lock, and a replica that is not far behind. To look: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: No member is the primary."
       alert: PostgreSQLNoPrimary
-      expr: sum(patroni_primary{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) == 0
+      expr: |-
+        sum(patroni_primary{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) == 0
+        unless on () (up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe",service=~".*-headless"} == 0 and on (namespace, pod) kube_pod_status_ready{condition="true"} == 1)
       for: 2m
     - labels:
         namespace: production
@@ -1219,7 +1226,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Clients may get no connection either. If the password of postgres has changed, delete this pod. To look: statefulstack doctor -n production --ask-servers"
+        description: "Clients may get no connection either. If the password of postgres has changed, delete this pod. No line of .hba(...) may keep postgres out. To look: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: The exporter {{ $labels.pod }} cannot log in."
       alert: PostgreSQLLoginFails
       expr: pg_up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0

@@ -95,9 +95,10 @@ data:
       - alert: RabbitMQMetricsMissing
         expr: |-
           probe_success{namespace="production",service=~"queue-headless|queue-tls-probe"} == 0
+          or absent(up{namespace="production",service="queue-headless"})
+          or absent(up{namespace="production",service="queue-tls-probe"})
           or up{namespace="production",service=~"queue-headless|queue-tls-probe"} == 0
-          or absent(up{namespace="production",service=~"queue-headless|queue-tls-probe"})
-          or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"queue"})
+          or absent(kube_statefulset_replicas{namespace="production",statefulset=~"queue"})
         for: 15m
         labels:
           namespace: production

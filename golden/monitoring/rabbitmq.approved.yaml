@@ -456,9 +456,9 @@ spec:
         summary: "production/rabbitmq: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
       alert: RabbitMQMetricsMissing
       expr: |-
-        up{namespace="production",service=~"rabbitmq-headless"} == 0
-        or absent(up{namespace="production",service=~"rabbitmq-headless"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"rabbitmq"})
+        absent(up{namespace="production",service="rabbitmq-headless"})
+        or up{namespace="production",service=~"rabbitmq-headless"} == 0
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"rabbitmq"})
       for: 15m
     - labels:
         namespace: production

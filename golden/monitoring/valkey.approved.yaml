@@ -970,9 +970,9 @@ spec:
         summary: "production/valkey: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
       alert: ValkeyMetricsMissing
       expr: |-
-        up{namespace="production",service=~"valkey-metrics-headless"} == 0
-        or absent(up{namespace="production",service=~"valkey-metrics-headless"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-sentinel"})
+        absent(up{namespace="production",service="valkey-metrics-headless"})
+        or up{namespace="production",service=~"valkey-metrics-headless"} == 0
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"valkey|valkey-sentinel"})
       for: 15m
     - labels:
         namespace: production
@@ -1013,6 +1013,7 @@ spec:
       expr: |-
         count(redis_up{namespace="production",service=~"valkey-metrics-headless"})
         unless on () redis_instance_info{namespace="production",service=~"valkey-metrics-headless",role="master"}
+        unless on () redis_master_link_up{namespace="production",service=~"valkey-metrics-headless"} == 1
       for: 3m
     - labels:
         namespace: production

@@ -357,9 +357,9 @@ spec:
         summary: "production/zookeeper: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
       alert: ZooKeeperMetricsMissing
       expr: |-
-        up{namespace="production",service=~"zookeeper-headless"} == 0
-        or absent(up{namespace="production",service=~"zookeeper-headless"})
-        or on () absent(kube_statefulset_replicas{namespace="production",statefulset=~"zookeeper"})
+        absent(up{namespace="production",service="zookeeper-headless"})
+        or up{namespace="production",service=~"zookeeper-headless"} == 0
+        or absent(kube_statefulset_replicas{namespace="production",statefulset=~"zookeeper"})
       for: 15m
     - labels:
         namespace: production
@@ -400,6 +400,7 @@ spec:
       expr: |-
         count(up{namespace="production",service=~"zookeeper-headless"} == 1)
         unless on () synced_followers{namespace="production",service=~"zookeeper-headless"}
+        unless on () (up{namespace="production",service=~"zookeeper-headless",service=~".*-headless"} == 0 and on (namespace, pod) kube_pod_status_ready{condition="true"} == 1)
       for: 3m
     - labels:
         namespace: production

@@ -389,6 +389,7 @@ data:
           "pg_hba": [
             "local all,replication all trust",
             "hostssl replication,postgres standby all scram-sha-256",
+            "hostnossl all,replication all all reject",
             "host orders postgres all reject",
             "hostssl all all all scram-sha-256"
           ],
@@ -546,7 +547,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "2973b93b951b4d032f1892e99865da70f5c8b54b4cb31bad50085f653a36e952"
+        statefulstack.dev/config-checksum: "7021543f9855a04086ee84ef0b76dc2f235ea90f0295f4c788f0b9472c92ca7d"
     spec:
       terminationGracePeriodSeconds: 120
       serviceAccountName: shop

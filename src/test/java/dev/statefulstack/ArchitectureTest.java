@@ -162,6 +162,7 @@ class ArchitectureTest {
     static final ArchRule postgreSqlReadsAndWritesTextToo = room(
             "postgresql",
             "postgresql",
+            "monitoring",
             "yaml",
             "stack",
             "plan",

@@ -11,12 +11,13 @@ import java.util.List;
 final class KafkaSignals {
     private static final List<Alert> ALERTS = List.of(
             Alert.critical(
-                    "NoController",
-                    3,
-                    "sum(kafka_controller_kafkacontroller_activecontrollercount{$own}) == 0",
-                    "No controller leads the quorum.",
-                    "Topics cannot change, and partitions of a lost broker get no new leader. More than "
-                            + "half of the controllers must run.").exceptIfUnread(),
+                            "NoController",
+                            3,
+                            "sum(kafka_controller_kafkacontroller_activecontrollercount{$own}) == 0",
+                            "No controller leads the quorum.",
+                            "Topics cannot change, and partitions of a lost broker get no new leader. More than "
+                                    + "half of the controllers must run.")
+                    .exceptIfUnread(),
             Alert.critical(
                     "PartitionsOffline",
                     5,

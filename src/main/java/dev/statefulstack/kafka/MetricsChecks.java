@@ -25,7 +25,8 @@ final class MetricsChecks extends ChecksBase {
             "kafka-metrics-rules-empty",
             "without rules, the agent exports everything: 12,000 lines for an idle broker",
             "jmx_exporter 1.0.1 with Kafka 4.4.0, tried");
-    private static final Rule RULES_OWN = Rule.warning("kafka-monitoring-own-rules", "an alert whose metric has another name never fires", "statefulstack");
+    private static final Rule RULES_OWN = Rule.warning(
+            "kafka-monitoring-own-rules", "an alert whose metric has another name never fires", "statefulstack");
     private static final Rule RULES_TEXT =
             Rule.fatal("kafka-metrics-rules-illegal", "no YAML file can hold it", "YAML 1.2, 5.1 Character Set");
     private static final Rule LABEL = Rule.fatal(
@@ -57,9 +58,12 @@ final class MetricsChecks extends ChecksBase {
         }
         if (metrics.rules() != null) {
             rules(metrics.rules());
-if (settings.monitoring() != null) {
-add(RULES_OWN, "alerts and panels need the names that the default rules give", "leave .rules(...) out, or keep those names and .allow this");
-}
+            if (settings.monitoring() != null) {
+                add(
+                        RULES_OWN,
+                        "alerts and panels need the names that the default rules give",
+                        "leave .rules(...) out, or keep those names and .allow this");
+            }
         }
         for (String namespace : metrics.scrapers()) {
             if (!Names.isLabel(namespace)) {

@@ -24,8 +24,10 @@ public record Alert(
 
     /** The same, silent while a ready member tells Prometheus nothing: it may be the leader that seems to be missing. */
     public Alert exceptIfUnread() {
-        String unread = "up{$own,service=~\".*-headless\"} == 0 and on (namespace, pod) kube_pod_status_ready{condition=\"true\"} == 1";
-        return new Alert(name, severity, minutes, query + "\nunless on () (" + unread + ")", means, next, isNormalInUpdates);
+        String unread =
+                "up{$own,service=~\".*-headless\"} == 0 and on (namespace, pod) kube_pod_status_ready{condition=\"true\"} == 1";
+        return new Alert(
+                name, severity, minutes, query + "\nunless on () (" + unread + ")", means, next, isNormalInUpdates);
     }
 
     /** The same, silent while the stack gets new pods: an update of many members takes longer than any fixed time. */

@@ -1,6 +1,5 @@
 package dev.statefulstack.monitoring;
 
-import java.util.Set;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
@@ -8,6 +7,7 @@ import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.Storage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** What kube-state-metrics and the kubelets say of any stack. */
 final class KubernetesSignals {
@@ -66,12 +66,12 @@ final class KubernetesSignals {
      * @param isProbed whether its certificate is read
      */
     List<Alert> alerts(Set<String> services, boolean isProbed) {
-StringBuilder missing = new StringBuilder(isProbed ? "probe_success{$own} == 0\nor " : "");
-for (String service : services) {
- // A pod without an address is no target.
- missing.append("absent(up{namespace=\"" + namespace + "\",service=\"" + service + "\"})\nor ");
-}
-missing.append(services.isEmpty() ? "" : "up{$own} == 0\nor ");
+        StringBuilder missing = new StringBuilder(isProbed ? "probe_success{$own} == 0\nor " : "");
+        for (String service : services) {
+            // A pod without an address is no target.
+            missing.append("absent(up{namespace=\"" + namespace + "\",service=\"" + service + "\"})\nor ");
+        }
+        missing.append(services.isEmpty() ? "" : "up{$own} == 0\nor ");
         String set = "{{ $labels.statefulset }}{{ $labels.deployment }}";
         String wanted = ofWorkloads("kube_statefulset_replicas", "kube_deployment_spec_replicas");
         List<Alert> alerts = new ArrayList<>();
@@ -92,9 +92,7 @@ missing.append(services.isEmpty() ? "" : "up{$own} == 0\nor ");
                 Alert.warning(
                         "MetricsMissing",
                         15,
-                        (isProbed ? "probe_success{$own} == 0\nor " : "")
-                                + (isScraped ? "up{$own} == 0\nor absent(up{$own})\nor on () " : "") + "absent("
-                                + wanted + ")",
+                        missing + "absent(" + wanted + ")",
                         "Prometheus gets no metrics of a pod, or none of kube-state-metrics.",
                         "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace."));
         if (!claims.isEmpty()) {

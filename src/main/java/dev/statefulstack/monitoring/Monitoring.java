@@ -49,7 +49,7 @@ public final class Monitoring {
                 }
             }
         }
-        
+
         if (probe != null) {
             Exporter prober = probe.exporter();
             exporters.add(prober);
@@ -58,7 +58,7 @@ public final class Monitoring {
             alerts.add(CertificateProbe.ALERT);
         }
         alerts.addAll(0, kubernetes.alerts(services, probe != null));
-alerts.addAll(signals.alerts());
+        alerts.addAll(signals.alerts());
     }
 
     /** The names of all alerts, also of those that the user leaves out. */

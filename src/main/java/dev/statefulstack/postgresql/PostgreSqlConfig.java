@@ -146,7 +146,12 @@ final class PostgreSqlConfig {
         String host = hasTls ? "hostssl" : "host";
         List<String> lines = new ArrayList<>(List.of(
                 "local all,replication all trust", host + " replication,postgres " + STANDBY + " all scram-sha-256"));
-        lines.addAll(options.values(PostgreSqlStack.HBA));
+        List<String> own = options.values(PostgreSqlStack.HBA);
+        if (hasTls && !own.isEmpty()) {
+            // A line with "host" would also let in clients without TLS.
+            lines.add("hostnossl all,replication all all reject");
+        }
+        lines.addAll(own);
         lines.add(host + " all all all " + (settings.release() == null ? "scram-sha-256" : "md5"));
         return lines;
     }

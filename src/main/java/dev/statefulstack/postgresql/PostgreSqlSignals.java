@@ -18,12 +18,13 @@ import java.util.List;
 final class PostgreSqlSignals {
     private static final List<Alert> ALERTS = List.of(
             Alert.critical(
-                    "NoPrimary",
-                    2,
-                    "sum(patroni_primary{$own}) == 0",
-                    "No member is the primary.",
-                    "Clients cannot write. Patroni needs the store of its lock, and a replica that is not "
-                            + "far behind.").exceptIfUnread(),
+                            "NoPrimary",
+                            2,
+                            "sum(patroni_primary{$own}) == 0",
+                            "No member is the primary.",
+                            "Clients cannot write. Patroni needs the store of its lock, and a replica that is not "
+                                    + "far behind.")
+                    .exceptIfUnread(),
             Alert.warning(
                             "ReplicaBehind",
                             10,

@@ -13,8 +13,8 @@ final class ValkeySignals {
                     "NoPrimary",
                     3,
                     "count(redis_up{$own})\nunless on () redis_instance_info{$own,role=\"master\"}"
-// The exporter of the primary may be away.
-+ "\nunless on () redis_master_link_up{$own} == 1",
+                            // The exporter of the primary may be away.
+                            + "\nunless on () redis_master_link_up{$own} == 1",
                     "No server answers as the primary.",
                     "Clients cannot write. Two Sentinels must run to choose a new one."),
             Alert.warning(

@@ -11,11 +11,12 @@ final class ZooKeeperSignals {
     private static final List<Alert> ALERTS = List.of(
             // Only a leader counts followers.
             Alert.critical(
-                    "NoLeader",
-                    3,
-                    "count(up{$own} == 1)\nunless on () synced_followers{$own}",
-                    "No server leads the ensemble.",
-                    "Clients can neither read nor write. More than half of the servers must run.").exceptIfUnread(),
+                            "NoLeader",
+                            3,
+                            "count(up{$own} == 1)\nunless on () synced_followers{$own}",
+                            "No server leads the ensemble.",
+                            "Clients can neither read nor write. More than half of the servers must run.")
+                    .exceptIfUnread(),
             Alert.warning(
                             "FollowersBehind",
                             5,

@@ -232,7 +232,10 @@ class MonitoringTest {
                 .containsExactly("option-without-effect");
         assertThat(found(StatefulStack.kafka("kafka").clientPort(9404).monitoring(PROMETHEUS)))
                 .contains("port-duplicate");
-assertThat(found(StatefulStack.kafka("kafka").metrics(KafkaMetrics.agent("agent:1", "/a.jar").rules("rules: []")).monitoring(PROMETHEUS))).containsExactly("kafka-monitoring-own-rules");
+        assertThat(found(StatefulStack.kafka("kafka")
+                        .metrics(KafkaMetrics.agent("agent:1", "/a.jar").rules("rules: []"))
+                        .monitoring(PROMETHEUS)))
+                .containsExactly("kafka-monitoring-own-rules");
         var search = StatefulStack.elasticsearch("search").tls("search-tls").monitoring(PROMETHEUS);
         assertThat(found(search)).contains("es-monitoring-without-password");
         assertThat(search.monitoringPassword("watch", "password").yaml()).contains("value: remote_monitoring_user");

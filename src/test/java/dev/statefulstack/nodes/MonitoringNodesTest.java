@@ -244,15 +244,14 @@ class MonitoringNodesTest {
             run.in(primary, "pkill -INT -x psql");
 
             // Else Patroni mends what follows.
-run.in(replica, "patronictl pause --wait");
-run.in(replica, "psql -c 'SELECT pg_wal_replay_pause()'");
+            run.in(replica, "patronictl pause --wait");
+            run.in(replica, "psql -c 'SELECT pg_wal_replay_pause()'");
             run.firesWhile(
                     () -> run.in(primary, "psql -c 'CREATE TABLE t (); DROP TABLE t' -c 'SELECT pg_switch_wal()'"),
                     "ReplicaBehind");
             run.in(replica, "psql -c 'SELECT pg_wal_replay_resume()'");
             run.isSilent();
 
-            
             run.stop(primary);
             run.fires("NoPrimary", "LoginFails");
             run.in(replica, "patronictl resume");

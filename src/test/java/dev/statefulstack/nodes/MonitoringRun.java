@@ -87,9 +87,9 @@ final class MonitoringRun implements AutoCloseable {
         scenario.type(
                 END + "sed \"s|FOLDER|$PWD|\" " + resource("prometheus.yaml", "pod.yaml") + " | kubectl apply -f -");
         scenario.apply(yaml);
-scenario.type("kubectl -n production rollout status statefulsets,deployments");
-assertThat(scenario.type("statefulstack plan --live manifests.yaml")).isEqualTo("nothing changes\n");
-scenario.eventually("the doctor has no complaint", () -> scenario.type("statefulstack doctor -n production"));
+        scenario.type("kubectl -n production rollout status statefulsets,deployments");
+        assertThat(scenario.type("statefulstack plan --live manifests.yaml")).isEqualTo("nothing changes\n");
+        scenario.eventually("the doctor has no complaint", () -> scenario.type("statefulstack doctor -n production"));
         scenario.type("kubectl -n monitoring wait pod/prometheus --for=condition=Ready --timeout=10m\n" + IN_POD
                 + "promtool check config --lint-fatal prometheus.yaml");
         address = scenario.type("kubectl -n monitoring get pod prometheus -o jsonpath={.status.podIP}");

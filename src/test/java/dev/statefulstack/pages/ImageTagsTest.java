@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 class ImageTagsTest {
     private static final Map<String, Releases> KNOWN = known();
 
+    /** The tag of Strimzi's image begins with its own version. */
     private static final Pattern TAG =
-            Pattern.compile("\\b(?<![-\\w])(" + String.join("|", KNOWN.keySet()) + "):v?(\\d+\\.\\d+\\.\\d+)");
+            Pattern.compile("\\b(?<![-\\w]|strimzi/)(" + String.join("|", KNOWN.keySet()) + "):v?(\\d+\\.\\d+\\.\\d+)");
 
     private static Map<String, Releases> known() {
         Map<String, Releases> known = new TreeMap<>();
