@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerSettingsTest {
     private static final Path LISTS = Path.of("src/main/texts/settings");
 
-    /** Where a build of the boot tests puts servers, and where the script puts jars of other versions. */
-    private static final List<Path> SERVERS = List.of(Path.of("target/boot"), Path.of("target/settings"));
+    /** Where the script puts the jars. Those of the boot tests are of other patch versions, with other settings. */
+    private static final Path SERVERS = Path.of("target/settings");
 
     private static final Comparator<String> BY_NUMBER = Comparator.comparing(
                     (String version) -> Version.parse(version).major())
@@ -39,13 +39,11 @@ class ServerSettingsTest {
     void theListHasWhatTheServersHave(String system) throws IOException, ReflectiveOperationException {
         Map<String, Map<String, String>> listed = read(system);
         Map<String, Map<String, String>> real = new TreeMap<>(BY_NUMBER);
-        for (Path folder : SERVERS) {
-            if (Files.isDirectory(folder)) {
-                try (DirectoryStream<Path> servers = Files.newDirectoryStream(folder, system + "-*")) {
-                    for (Path server : servers) {
-                        String version = server.getFileName().toString().substring(system.length() + 1);
-                        real.put(version, ServerJars.settings(system, server.resolve("lib")));
-                    }
+        if (Files.isDirectory(SERVERS)) {
+            try (DirectoryStream<Path> servers = Files.newDirectoryStream(SERVERS, system + "-*")) {
+                for (Path server : servers) {
+                    String version = server.getFileName().toString().substring(system.length() + 1);
+                    real.put(version, ServerJars.settings(system, server.resolve("lib")));
                 }
             }
         }
