@@ -421,7 +421,7 @@ data:
       certificate:
         prober: tcp
         tcp:
-          query_response: [{send: !!binary AAAACATSFi8=}, {expect_bytes: S}, {starttls: true}]
+          query_response: [{send: !!binary AAAACQTSFi8=}, {expect_bytes: S}, {starttls: true}]
           tls_config:
             # It only reads the date, also that of a certificate which has ended.
             insecure_skip_verify: true

@@ -93,8 +93,8 @@ final class PostgreSqlSignals {
     private static final String IMAGE = "quay.io/prometheuscommunity/postgres-exporter:v0.19.1";
     private static final String PASSWORD = "/etc/exporter/password";
 
-    /** The message SSLRequest, and the server's yes. */
-    private static final String BEFORE_TLS = "{send: !!binary AAAACATSFi8=}, {expect_bytes: S}";
+    /** The message SSLRequest, and the server's yes. Its length is 9, not 8: the prober adds a line break (tried). */
+    private static final String BEFORE_TLS = "{send: !!binary AAAACQTSFi8=}, {expect_bytes: S}";
 
     private PostgreSqlSignals() {}
 
