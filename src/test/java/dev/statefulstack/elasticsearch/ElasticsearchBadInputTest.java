@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.BadInput;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
+import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.rules.AmountRules;
 import dev.statefulstack.rules.NameRules;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -122,6 +123,10 @@ class ElasticsearchBadInputTest {
                 error(UNDECIDED.tls("My_Secret"), "name-illegal", "'My_Secret'"),
                 error(UNDECIDED.tls(null), "null-argument", ".tls(null)"),
                 info(UNDECIDED.tls("es-tls"), "es-password-missing", ".password(\"es-elastic\", \"password\")"),
+                error(
+                        UNDECIDED.tls("t").monitoring(Prometheus.operator()),
+                        "es-monitoring-without-password",
+                        ".monitoringPassword(secret, key)"),
                 error(GOOD.password("p", "password"), "es-password-without-tls", "protects nothing"),
                 error(UNDECIDED.tls("t").password("A", "k"), "name-illegal", "'A'"),
                 error(UNDECIDED.tls("t").password("a", ""), "name-illegal", "'' is not a valid key"),
