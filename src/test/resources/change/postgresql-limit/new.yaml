@@ -11,6 +11,7 @@ spec:
   template:
     metadata:
       labels: {app: db}
+      annotations: {statefulstack.dev/config-checksum: new}
     spec:
       containers:
       - name: db
