@@ -55,8 +55,10 @@ final class OptionChecks extends ChecksBase {
             "kubernetes/enhancements KEP-4017");
     private static final Rule LABEL =
             Rule.fatal("label-illegal", "the API server refuses it", "apimachinery pkg/util/validation/validation.go");
-    private static final Rule ALERT_LABEL =
-            Rule.fatal("alert-label-illegal", "Prometheus 2 refuses all rules of the stack", "promtool 2.42, tried");
+    private static final Rule ALERT_LABEL = Rule.fatal(
+            "alert-label-illegal",
+            "Prometheus 2 refuses all rules of the stack",
+            "prometheus/common model/labels.go, LabelNameRE");
     private static final Rule LABEL_COMPUTED = Rule.fatal(
             "label-computed",
             "selectors and tools depend on this label, and a StatefulSet's selector cannot change",
