@@ -45,7 +45,8 @@ class CassandraBootTest {
                 return "";
             });
             assertThat(lost.isReady()).isFalse();
-            assertThat(rows(client, CLIENT_SERVICE, "QUORUM"))
+            // A read times out as long as the ring still counts on the dead node.
+            assertThat(Await.success("two of three answer", Await.LONG, () -> rows(client, CLIENT_SERVICE, "QUORUM")))
                     .isEqualTo(IntStream.range(0, 40).boxed().toList());
         }
     }
