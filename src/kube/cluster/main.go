@@ -15,7 +15,6 @@ import (
 	_ "github.com/coredns/coredns/plugin/kubernetes"
 	"go.etcd.io/etcd/server/v3/etcdmain"
 	"k8s.io/component-base/cli"
-	kubectl "k8s.io/kubectl/pkg/cmd"
 	apiserver "k8s.io/kubernetes/cmd/kube-apiserver/app"
 	controllers "k8s.io/kubernetes/cmd/kube-controller-manager/app"
 	proxy "k8s.io/kubernetes/cmd/kube-proxy/app"
@@ -25,17 +24,15 @@ import (
 
 func main() {
 	if len(os.Args) < 2 {
-		fmt.Fprintln(os.Stderr, "usage: kube-cluster etcd|apiserver|controllers|scheduler|kubelet|proxy|dns|disks|nodes|kubectl ARGUMENT...")
+		fmt.Fprintln(os.Stderr, "usage: kube-cluster etcd|apiserver|controllers|scheduler|kubelet|proxy|dns|disks|nodes ARGUMENT...")
 		os.Exit(2)
 	}
 	program := os.Args[1]
 	os.Args = os.Args[1:]
-	if program != "kubectl" {
-		go func() {
-			_, _ = io.Copy(io.Discard, os.Stdin)
-			os.Exit(0)
-		}()
-	}
+	go func() {
+		_, _ = io.Copy(io.Discard, os.Stdin)
+		os.Exit(0)
+	}()
 	switch program {
 	case "etcd":
 		etcdmain.Main(os.Args)
@@ -56,8 +53,6 @@ func main() {
 		makeDisks()
 	case "nodes":
 		playNodes()
-	case "kubectl":
-		os.Exit(cli.Run(kubectl.NewDefaultKubectlCommand()))
 	default:
 		fmt.Fprintln(os.Stderr, "kube-cluster has no program "+program)
 		os.Exit(2)
