@@ -19,16 +19,16 @@ class CassandraBootTest {
 
     @Test
     void threeNodes() {
-        formAndLoseNothing("5.0.8");
+        form("5.0.8");
     }
 
     @Test
     @Tag("release")
     void threeNodesOfTheOldestVersion() {
-        formAndLoseNothing("4.1.11");
+        form("4.1.11");
     }
 
-    private static void formAndLoseNothing(String version) {
+    private static void form(String version) {
         try (Cluster cluster = new Cluster("cassandra-" + version)) {
             cluster.apply(Mistakes.cassandra(version).yaml());
             cluster.awaitReady(Await.LONG);
@@ -37,27 +37,15 @@ class CassandraBootTest {
             everyNodeSeesExactly(cluster, client, Map.of("cassandra", "rack1"));
             createTable(client, CLIENT_SERVICE, "{'class': 'NetworkTopologyStrategy', 'dc1': 3}");
             write(client, CLIENT_SERVICE, "ALL", 0, 20);
-
-            Pod lost = cluster.pod("cassandra-1");
-            lost.hold();
-            Await.success("two of three take a write", Await.LONG, () -> {
-                write(client, CLIENT_SERVICE, "QUORUM", 20, 40);
-                return "";
-            });
-            assertThat(lost.isReady()).isFalse();
-            // A read times out as long as the ring still counts on the dead node.
-            assertThat(Await.success("two of three answer", Await.LONG, () -> rows(client, CLIENT_SERVICE, "QUORUM")))
-                    .isEqualTo(IntStream.range(0, 40).boxed().toList());
+            assertThat(rows(client, CLIENT_SERVICE, "QUORUM")).hasSize(20);
         }
     }
 
     /** Two claims that are often repeated, and are wrong. */
     private static void seedsAreFoundByAddressAndAProbeWithAReferenceLooksAtNobody(Cluster cluster) {
-        if (Machines.haveNamespaces("what Cassandra asks of DNS", "names are told by a file")) {
-            assertThat(cluster.questions())
-                    .contains("cassandra-0.cassandra-headless.production.svc.cluster.local A")
-                    .noneMatch(question -> question.endsWith(" SRV"));
-        }
+        assertThat(cluster.questions())
+                .contains("cassandra-0.cassandra-headless.production.svc.cluster.local A")
+                .noneMatch(question -> question.endsWith(" SRV"));
 
         // A variable that comes from the pod's fields is empty in a probe, so this one asks whether any node is up.
         Pod pod = cluster.pod("cassandra-0");

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 
 /** A program of {@code src/boot/clients} in a pod of its own: a line in, a line out. */
 final class Client implements AutoCloseable {
-    private final Machine.Sandbox sandbox;
+    private final Sandbox sandbox;
     private final Process process;
     private final BufferedWriter in;
     private final BufferedReader out;
 
     private final Pod pod;
 
-    private Client(Pod pod, Machine.Sandbox sandbox, Process process) {
+    private Client(Pod pod, Sandbox sandbox, Process process) {
         this.pod = pod;
         this.sandbox = sandbox;
         this.process = process;
@@ -53,7 +53,7 @@ final class Client implements AutoCloseable {
             throws IOException {
         Files.createDirectories(folder);
         Pod pod = new Pod(cluster, namespace, "client", labels, template, "", List.of(), folder);
-        Machine.Sandbox sandbox = cluster.machine().sandbox(pod, folder);
+        Sandbox sandbox = new Sandbox(pod, folder);
         Process process = sandbox.start(
                 pod.containerSpec(template.get("spec", "containers").items().get(0)),
                 ProcessBuilder.Redirect.PIPE,

@@ -26,17 +26,17 @@ import java.util.stream.Stream;
  * <p>Not played: scheduling, and minReadySeconds (the next pod follows as soon as one is ready, which is harsher).
  * NetworkPolicies let everything through, and a connection that they forbid fails the test at its end.
  */
-final class Cluster implements AutoCloseable, DnsZone.Cluster, Pod.Cluster {
+final class Cluster implements AutoCloseable, Pod.Cluster {
     static final String DOMAIN = "cluster.local";
     private static final long OBSERVED_EVERY = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Machine machine;
+    private final Namespaces machine = Machines.here();
     private final Path folder;
     private final Map<String, Pod> pods = new ConcurrentSkipListMap<>();
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final List<ServiceProxy> proxies = new ArrayList<>();
     private final Map<String, Map<String, String>> secrets = new TreeMap<>();
-    private final Machine.Names names;
+    private final DnsServer names;
     private final Thread controller;
     private final List<Client> clients = new CopyOnWriteArrayList<>();
     private final Connections connections = new Connections();
@@ -50,15 +50,10 @@ final class Cluster implements AutoCloseable, DnsZone.Cluster, Pod.Cluster {
 
     /** @param name of its folder under {@code target/boot/run} */
     Cluster(String name) {
-        this(name, Machines.here());
-    }
-
-    Cluster(String name, Machine machine) {
-        this.machine = machine;
         folder = Path.of("target/boot/run", name).toAbsolutePath();
         try {
             Namespaces.delete(folder);
-            names = machine.names(new DnsZone(this, DOMAIN), this);
+            names = new DnsServer(this::addresses);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -403,42 +398,54 @@ final class Cluster implements AutoCloseable, DnsZone.Cluster, Pod.Cluster {
         }
     }
 
-    /** The names that a pod asked for and that did not exist then. */
-    Set<String> unknownNames() {
-        return names.unknown();
-    }
-
     /** What DNS was asked for, as name and type. */
     Set<String> questions() {
         return names.questions();
     }
 
     @Override
-    public Machine machine() {
-        return machine;
+    public String podAddress() {
+        return machine.podAddress();
     }
 
-    @Override
-    public List<Field> services() {
+    private List<Field> services() {
         return manifests.all("Service");
     }
 
-    @Override
-    public String serviceAddress(Field service) {
+    private String serviceAddress(Field service) {
         return addresses.get(key(service));
     }
 
-    @Override
-    public List<Pod> endpoints(Field service) {
+    private List<Pod> endpoints(Field service) {
         boolean all = service.get("spec", "publishNotReadyAddresses").flag(false);
         return pods.values().stream()
                 .filter(pod -> pod.isSelectedBy(service) && (all || pod.isReady()))
                 .toList();
     }
 
-    /** All pods, for a machine that tells names by a file. */
-    List<Pod> pods() {
-        return List.copyOf(pods.values());
+    /**
+     * What DNS answers; nothing where the name does not exist.
+     *
+     * @see <a href="https://github.com/kubernetes/dns/blob/master/docs/specification.md">Kubernetes DNS-Based Service
+     *     Discovery</a>
+     */
+    private List<String> addresses(String name) {
+        List<String> found = new ArrayList<>();
+        for (Field service : services()) {
+            String own = Manifests.name(service) + "." + Manifests.namespace(service) + ".svc." + DOMAIN;
+            if (name.equals(own) && addresses.containsKey(key(service))) {
+                return List.of(serviceAddress(service));
+            }
+            for (Pod pod : endpoints(service)) {
+                // A pod has its own name only below the Service that it names as its subdomain.
+                if (name.equals(own)
+                        || (pod.subdomain().equals(Manifests.name(service))
+                                && name.equals(pod.hostname() + "." + own))) {
+                    found.add(pod.address());
+                }
+            }
+        }
+        return found;
     }
 
     @Override

@@ -12,12 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 
-/** A zone by UDP, RFC 1035: enough for the resolvers of libc, Java and Go. */
-final class DnsServer implements Machine.Names {
+/** Addresses by UDP, RFC 1035: enough for the resolvers of libc, Java and Go. */
+final class DnsServer implements AutoCloseable {
     private static final int TYPE_A = 1;
     private static final int TYPE_SRV = 33;
     private static final int CLASS_IN = 1;
@@ -25,32 +26,21 @@ final class DnsServer implements Machine.Names {
     private static final int TTL_SECONDS = 5;
 
     private final DatagramSocket socket;
-    private final DnsZone zone;
-    private final Set<String> unknown = new ConcurrentSkipListSet<>();
+    private final Function<String, List<String>> zone;
     private final Set<String> questions = new ConcurrentSkipListSet<>();
 
-    /** @param port 53 where it can be had; 0 for any */
-    DnsServer(String address, int port, DnsZone zone) throws IOException {
+    DnsServer(Function<String, List<String>> zone) throws IOException {
         this.zone = zone;
         socket = new DatagramSocket(null);
         socket.setReuseAddress(true);
-        socket.bind(new InetSocketAddress(InetAddress.getByName(address), port));
+        socket.bind(new InetSocketAddress(Namespaces.DNS, 53));
         Thread thread = new Thread(this::serve, "dns");
         thread.setDaemon(true);
         thread.start();
     }
 
-    int port() {
-        return socket.getLocalPort();
-    }
-
-    @Override
-    public Set<String> unknown() {
-        return Collections.unmodifiableSet(unknown);
-    }
-
-    @Override
-    public Set<String> questions() {
+    /** What was asked for, as name and type. */
+    Set<String> questions() {
         return Collections.unmodifiableSet(questions);
     }
 
@@ -82,11 +72,8 @@ final class DnsServer implements Machine.Names {
         int questionEnd = request.position() + 2;
 
         questions.add(name + (type == TYPE_SRV ? " SRV" : type == TYPE_A ? " A" : " " + type));
-        Optional<List<DnsZone.Answer>> found = zone.find(name.toString(), type == TYPE_SRV);
-        if (found.isEmpty()) {
-            unknown.add(name.toString());
-        }
-        List<DnsZone.Answer> answers = type == TYPE_A || type == TYPE_SRV ? found.orElse(List.of()) : List.of();
+        List<String> found = zone.apply(name.toString().toLowerCase(Locale.ROOT));
+        List<String> answers = type == TYPE_A ? found : List.of();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeShort(id);
@@ -96,35 +83,15 @@ final class DnsServer implements Machine.Names {
         out.writeShort(answers.size());
         out.writeInt(0);
         out.write(question, 12, questionEnd - 12);
-        for (DnsZone.Answer answer : answers) {
+        for (String address : answers) {
             // A pointer to the name of the question.
             out.writeShort(0xc00c);
             out.writeShort(type);
             out.writeShort(CLASS_IN);
             out.writeInt(TTL_SECONDS);
-            if (type == TYPE_A) {
-                out.writeShort(4);
-                out.write(InetAddress.getByName(answer.address()).getAddress());
-            } else {
-                byte[] target = encode(answer.target());
-                out.writeShort(6 + target.length);
-                out.writeShort(0);
-                // CoreDNS shares 100 among the answers (plugin/backend_lookup.go).
-                out.writeShort(Math.max(1, 100 / answers.size()));
-                out.writeShort(answer.port());
-                out.write(target);
-            }
+            out.writeShort(4);
+            out.write(InetAddress.getByName(address).getAddress());
         }
-        return bytes.toByteArray();
-    }
-
-    private static byte[] encode(String name) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (String label : name.split("\\.", -1)) {
-            bytes.write(label.length());
-            bytes.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
-        }
-        bytes.write(0);
         return bytes.toByteArray();
     }
 

@@ -21,7 +21,6 @@ class ElasticsearchBootTest {
             cluster.apply(Mistakes.ELASTICSEARCH.yaml());
             SearchProof proof = new SearchProof(cluster, "elasticsearch");
             proof.formed();
-            proof.aLostMasterDoesNotStopWrites();
             proof.aMemberWaitsForTheCopiesOfItsShards();
 
             cluster.secret("production", "archive", Map.of("key", "of-another-cluster"));

@@ -89,10 +89,9 @@ class EndBootTest {
 
     @Test
     void twoBuildsSideBySideEachEndedBySigkill() throws IOException {
-        // In tier B all processes of this machine are seen, also those of another such test.
-        long own = 86_000_000 + 2 * ProcessHandle.current().pid();
-        String firstSeconds = Long.toString(own);
-        String secondSeconds = Long.toString(own + 1);
+        Machines.here();
+        String firstSeconds = "86000001";
+        String secondSeconds = "86000002";
         try (Build first = Build.start("first", firstSeconds);
                 Build second = Build.start("second", secondSeconds)) {
             first.awaitReady();

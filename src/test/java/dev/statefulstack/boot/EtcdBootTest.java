@@ -19,11 +19,6 @@ class EtcdBootTest {
         if (!Files.isExecutable(Path.of("/usr/bin/etcd")) || !Files.isExecutable(Path.of("/usr/bin/etcdctl"))) {
             Machines.leaveOut("etcd", "Debian's packages etcd-server and etcd-client are not installed");
         }
-        if (!Machines.here().namesForAllPrograms()) {
-            Machines.leaveOut(
-                    "etcd",
-                    "Go does not read Java's file of names, and Debian's package libnss-wrapper is not installed");
-        }
     }
 
     /**
@@ -45,16 +40,13 @@ class EtcdBootTest {
         try (Cluster cluster = new Cluster("etcd")) {
             cluster.apply(manifests());
             Scene.forms(cluster, new Etcd(cluster.client("http")));
-            if (Machines.haveNamespaces("who connects to whom", "all connections come from 127.0.0.1")) {
-                assertThat(cluster.connections()).contains("etcd-0 > etcd-1:2380");
-            }
+            assertThat(cluster.connections()).contains("etcd-0 > etcd-1:2380");
         }
     }
 
     /** The harness enforces no policy, so it has to see what a policy would not let through. */
     @Test
     void aConnectionThatThePolicyForbidsIsSeen() throws Exception {
-        Machines.needNamespaces("a connection that a policy forbids", "all connections come from 127.0.0.1");
         String good = manifests();
         String from = "    - protocol: TCP\n      port: 2380\n";
         assertThat(good).contains(from);

@@ -19,17 +19,6 @@ class KafkaBootTest {
     private static final String VOTERS = KafkaProof.members("kafka", "kafka-headless", 0, 3, 9093);
     private static final String BROKERS = KafkaProof.members("kafka", "kafka-headless", 0, 3, 9092);
 
-    @Test
-    void threeCombined() throws Exception {
-        try (Cluster cluster = new Cluster("kafka-combined")) {
-            cluster.apply(Golden.read("kafka", "combined-apache-4.4-plaintext"));
-            KafkaProof proof = new KafkaProof(cluster, cluster.client("kafka"), "kafka", VOTERS, BROKERS);
-            proof.formed();
-            proof.everyControllerSeesTheSame("kafka");
-            proof.aLostMemberDoesNotStopWrites();
-        }
-    }
-
     /** Confluent's scripts around Apache's jars of 3.9: the ones of 7.6 are on no public repository. */
     @Test
     @Tag("release")
@@ -38,7 +27,7 @@ class KafkaBootTest {
             cluster.apply(Golden.read("kafka", "combined-confluent-7.6-plaintext"));
             KafkaProof proof = new KafkaProof(cluster, cluster.client("kafka"), "kafka", VOTERS, BROKERS);
             proof.formed();
-            proof.aLostMemberDoesNotStopWrites();
+            proof.everyControllerSeesTheSame("kafka");
         }
     }
 

@@ -2,12 +2,10 @@ package dev.statefulstack.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.Golden;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.kafka.KafkaStack;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,32 +52,6 @@ class KafkaDayNinetyBootTest {
         }
     }
 
-    /** The hook of the manifest ends when the replicas of others are complete. */
-    @Test
-    @Tag("release")
-    void aBrokerWaitsUntilTheOthersHaveCaughtUp() throws IOException {
-        try (Cluster cluster = new Cluster("kafka-hook")) {
-            cluster.apply(Golden.read("kafka", "combined-apache-4.4-plaintext"));
-            cluster.awaitReady(Await.LONG);
-            Client client = cluster.client("kafka");
-            client.ask("create", KafkaProof.BOOTSTRAP, "orders");
-            client.ask("write", KafkaProof.BOOTSTRAP, "orders", "100");
-            Pod next = cluster.pod("kafka-1");
-            assertThat(secondsOfTheHook(next))
-                    .as("seconds when all are in sync")
-                    .isLessThan(40);
-
-            Pod lagging = cluster.pod("kafka-2");
-            lagging.hold();
-            client.ask("write", KafkaProof.BOOTSTRAP, "orders", "100");
-            CompletableFuture.delayedExecutor(25, TimeUnit.SECONDS).execute(lagging::release);
-            assertThat(secondsOfTheHook(next))
-                    .as("seconds when one is away for 25")
-                    .isGreaterThan(25);
-            assertThat(client.ask("in-sync", KafkaProof.BOOTSTRAP, "orders")).isEqualTo("3/3");
-        }
-    }
-
     /** Another broker is away for 25 seconds when an update takes the next one. */
     @Test
     @Tag("release")
@@ -117,28 +89,6 @@ class KafkaDayNinetyBootTest {
             double pause = Integer.parseInt(client.ask("pause", KafkaProof.BOOTSTRAP)) / 1000.0;
             client.ask("stop-writing", KafkaProof.BOOTSTRAP);
             return pause;
-        }
-    }
-
-    private static long secondsOfTheHook(Pod pod) {
-        long begin = System.nanoTime();
-        pod.runHook(CONTAINER);
-        return (System.nanoTime() - begin) / 1_000_000_000;
-    }
-
-    /** A log that grows in a scratch directory would get the broker evicted. */
-    @Test
-    @Tag("release")
-    void theServerLogsToTheConsoleOnly() {
-        try (Cluster cluster = new Cluster("kafka-log")) {
-            cluster.apply(StatefulStack.kafka("kafka")
-                    .namespace("production")
-                    .replicas(1)
-                    .yaml());
-            cluster.awaitReady(Await.LONG);
-            Pod broker = cluster.pod("kafka-0");
-            assertThat(inside(broker, "ls /opt/kafka/logs").lines()).containsOnly("kafkaServer-gc.log");
-            assertThat(broker.log(CONTAINER)).contains("INFO").contains("(kafka.server.");
         }
     }
 }

@@ -25,7 +25,7 @@ public final class Pod {
 
     /** What a pod needs of the cluster that it is in. */
     interface Cluster {
-        Machine machine();
+        String podAddress();
 
         /** Variables of Services, for a pod that wants them all or only the one of the API server. */
         Map<String, String> serviceVariables(String namespace, boolean all);
@@ -58,7 +58,7 @@ public final class Pod {
     private volatile boolean completed;
     private final AtomicInteger restarts = new AtomicInteger();
     private volatile int lastExitCode;
-    private volatile Machine.Sandbox sandbox;
+    private volatile Sandbox sandbox;
 
     /** @param claimTemplates names of volumes whose claims are called after the pod */
     Pod(
@@ -78,7 +78,7 @@ public final class Pod {
         this.spec = template.get("spec");
         this.subdomain = subdomain;
         this.claimTemplates = claimTemplates;
-        this.address = cluster.machine().podAddress();
+        this.address = cluster.podAddress();
         this.folder = folder;
         this.thread = new Thread(this::run, "pod " + name);
         this.thread.setDaemon(true);
@@ -129,16 +129,9 @@ public final class Pod {
         return labels;
     }
 
-    /** Where the claims lie that are called after it. */
-    List<Path> disks() {
-        return claimTemplates.stream()
-                .map(volume -> cluster.claim(namespace, volume + "-" + name))
-                .toList();
-    }
-
     /** The kernel's tables of its connections. */
     List<String> connections() {
-        Machine.Sandbox room = sandbox;
+        Sandbox room = sandbox;
         return room == null ? List.of() : room.connections();
     }
 
@@ -323,7 +316,7 @@ public final class Pod {
         try {
             Files.createDirectories(folder);
             Files.createDirectories(cluster.logs());
-            try (Machine.Sandbox room = cluster.machine().sandbox(this, folder)) {
+            try (Sandbox room = new Sandbox(this, folder)) {
                 sandbox = room;
                 for (Field container : spec.get("initContainers").items()) {
                     runToItsEnd(container);
@@ -368,11 +361,7 @@ public final class Pod {
                     Process started = start(container);
                     probes.put(
                             key,
-                            new Probes(
-                                    this,
-                                    container,
-                                    command -> sandbox.execute(specs.get(key), started, command),
-                                    sandbox::port));
+                            new Probes(this, container, command -> sandbox.execute(specs.get(key), started, command)));
                     allReady = false;
                 } else if (process == null) {
                     allReady = false;

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,14 +19,8 @@ class RabbitMqBootTest {
     private static final RabbitMqStack THREE =
             StatefulStack.rabbitmq("rabbitmq").namespace("production").replicas(3);
 
-    @BeforeAll
-    static void podsHaveNetworks() {
-        Machines.needNamespaces("RabbitMQ", "all nodes would ask the same epmd");
-    }
-
     /** This machine's own, which is an old one. */
     static void theServerIsInstalled() {
-        podsHaveNetworks();
         if (!Files.isExecutable(Path.of("/usr/lib/rabbitmq/bin/rabbitmq-server"))) {
             Machines.leaveOut("RabbitMQ 3", "Debian's package rabbitmq-server is not installed");
         }

@@ -29,11 +29,9 @@ final class SearchProof {
         cluster.awaitReady(Await.LONG);
         everyMemberSeesTheSame();
         // Seeds are found by address: SRV records, which some expect to be used, are not asked for.
-        if (Machines.haveNamespaces("what " + name + " asks of DNS", "names are told by a file")) {
-            assertThat(cluster.questions())
-                    .contains(name + "-headless.production.svc.cluster.local A")
-                    .noneMatch(question -> question.endsWith(" SRV"));
-        }
+        assertThat(cluster.questions())
+                .contains(name + "-headless.production.svc.cluster.local A")
+                .noneMatch(question -> question.endsWith(" SRV"));
         client.ask("PUT", service + "/orders", "{\"settings\": {\"number_of_shards\": 1, \"number_of_replicas\": 2}}");
         healthy();
         write(client, 0);
@@ -90,6 +88,7 @@ final class SearchProof {
         lost.release();
         cluster.awaitReady(Await.LONG);
         healthy();
+        isThere(1);
     }
 
     void aRollingRestartLosesNothing() {
@@ -100,7 +99,6 @@ final class SearchProof {
         everyMemberSeesTheSame();
         healthy();
         isThere(0);
-        isThere(1);
         acknowledged.forEach(this::isThere);
     }
 
@@ -143,7 +141,6 @@ final class SearchProof {
         healthy();
         assertThat(uuid()).isEqualTo(before);
         isThere(0);
-        isThere(1);
     }
 
     private void healthy() {

@@ -1,6 +1,5 @@
 package dev.statefulstack.boot;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,18 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Every pod and Service of manifests with an address, and nothing runs: all pods count as ready. */
-public final class StillCluster implements DnsZone.Cluster, Pod.Cluster, Machine {
+/** Every pod of manifests, and nothing runs: all pods count as ready. */
+public final class StillCluster implements Pod.Cluster {
     private final Manifests manifests;
     private final Map<String, Pod> pods = new LinkedHashMap<>();
-    private final Map<String, String> services = new LinkedHashMap<>();
     private int addresses;
 
     public StillCluster(Manifests manifests) {
         this.manifests = manifests;
-        for (Field service : services()) {
-            services.put(Manifests.name(service), "10.96.0." + (services.size() + 20));
-        }
         for (Field set : manifests.all("StatefulSet")) {
             int first = set.get("spec", "ordinals", "start").number(0);
             for (int i = first; i < first + set.get("spec", "replicas").number(1); i++) {
@@ -57,68 +52,22 @@ public final class StillCluster implements DnsZone.Cluster, Pod.Cluster, Machine
         return new ArrayList<>(pods.values());
     }
 
-    Map<String, String> podAddresses() {
-        Map<String, String> addresses = new LinkedHashMap<>();
-        pods.forEach((name, pod) -> addresses.put(name, pod.address()));
-        return addresses;
-    }
-
-    Map<String, String> serviceAddresses() {
-        return services;
-    }
-
     Pod pod(String name) {
         return Optional.ofNullable(pods.get(name)).orElseThrow(() -> new IllegalArgumentException(name));
     }
 
-    @Override
     public List<Field> services() {
         return manifests.all("Service");
     }
 
-    @Override
-    public String serviceAddress(Field service) {
-        return serviceAddress(Manifests.name(service));
-    }
-
-    String serviceAddress(String service) {
-        return services.get(service);
-    }
-
-    @Override
     public List<Pod> endpoints(Field service) {
         return pods.values().stream().filter(pod -> pod.isSelectedBy(service)).toList();
-    }
-
-    @Override
-    public Machine machine() {
-        return this;
     }
 
     @Override
     public String podAddress() {
         addresses++;
         return "10.244." + addresses / 200 + "." + (addresses % 200 + 1);
-    }
-
-    @Override
-    public String description() {
-        return "nothing runs";
-    }
-
-    @Override
-    public String serviceAddress() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Names names(DnsZone zone, Cluster cluster) throws IOException {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Sandbox sandbox(Pod pod, Path folder) {
-        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +23,6 @@ class ValkeyBootTest {
 
     private static final ValkeyStack THREE =
             StatefulStack.valkey("cache").namespace("production").replicas(3);
-
-    @BeforeAll
-    static void thePodsHaveAddressesOfTheirOwn() {
-        Machines.needNamespaces("Valkey", "it does not read Java's file of names");
-    }
 
     private static void isInstalled(String server, String path, String reason) {
         if (!Files.isExecutable(Path.of(path))) {

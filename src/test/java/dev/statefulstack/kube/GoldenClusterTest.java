@@ -8,7 +8,6 @@ import dev.statefulstack.boot.Await;
 import dev.statefulstack.boot.Field;
 import dev.statefulstack.boot.Manifests;
 import dev.statefulstack.boot.Pod;
-import dev.statefulstack.boot.SaidNames;
 import dev.statefulstack.boot.StillCluster;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
@@ -34,6 +33,8 @@ import tools.jackson.databind.ObjectMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GoldenClusterTest {
     private static final String KINDS = "pods,persistentvolumeclaims,services,endpointslices,poddisruptionbudgets,jobs";
+
+    private static final int AT_ONCE = 10;
 
     private final Map<String, AnyStack> stacks = new LinkedHashMap<>();
     private final Map<String, Future<ControlPlane.Result>> applied = new LinkedHashMap<>();
@@ -71,7 +72,13 @@ class GoldenClusterTest {
         }
         cluster.apply(namespaces.toString()).success();
         ExecutorService threads = Executors.newFixedThreadPool(4);
-        stacks.forEach((name, stack) -> applied.put(name, threads.submit(() -> cluster.apply(stack.yaml()))));
+        // kubectl needs longer for its start than for a stack.
+        List<String> names = List.copyOf(stacks.keySet());
+        for (int first = 0; first < names.size(); first += AT_ONCE) {
+            List<String> some = names.subList(first, Math.min(first + AT_ONCE, names.size()));
+            String yaml = some.stream().map(name -> stacks.get(name).yaml()).collect(Collectors.joining("---\n"));
+            applied.put(String.join(", ", some), threads.submit(() -> cluster.apply(yaml)));
+        }
         threads.shutdown();
     }
 

@@ -1,4 +1,4 @@
-package dev.statefulstack.boot;
+package dev.statefulstack.kube;
 
 import java.util.Hashtable;
 import java.util.List;

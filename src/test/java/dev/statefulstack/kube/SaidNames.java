@@ -1,7 +1,9 @@
-package dev.statefulstack.boot;
+package dev.statefulstack.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.boot.Field;
+import dev.statefulstack.boot.Manifests;
 import dev.statefulstack.plan.DnsRecord;
 import dev.statefulstack.stack.AnyStack;
 import java.util.Collection;
@@ -18,8 +20,8 @@ import javax.naming.NamingException;
  *
  * @param stack what a failure calls it
  */
-public record SaidNames(String stack, String namespace, List<DnsRecord> records) {
-    public static SaidNames of(String name, AnyStack stack) {
+record SaidNames(String stack, String namespace, List<DnsRecord> records) {
+    static SaidNames of(String name, AnyStack stack) {
         return new SaidNames(name, stack.namespace(), stack.dns());
     }
 
@@ -54,7 +56,7 @@ public record SaidNames(String stack, String namespace, List<DnsRecord> records)
      * @param pods the addresses of all pods that run in the namespace, by name
      * @param services the addresses of its Services, by name
      */
-    public void verify(int port, Map<String, String> pods, Map<String, String> services) throws NamingException {
+    void verify(int port, Map<String, String> pods, Map<String, String> services) throws NamingException {
         Map<String, Set<String>> said = new LinkedHashMap<>();
         Map<String, Set<String>> answered = new LinkedHashMap<>();
         try (Resolver inside = new Resolver(port, namespace, domain());
@@ -101,8 +103,7 @@ public record SaidNames(String stack, String namespace, List<DnsRecord> records)
      *
      * @param port of the DNS server, on the loopback address
      */
-    public void verifyThatThereAreNoOthers(int port, Collection<String> pods, List<Field> services)
-            throws NamingException {
+    void verifyThatThereAreNoOthers(int port, Collection<String> pods, List<Field> services) throws NamingException {
         Set<String> ports = new TreeSet<>();
         for (Field service : services) {
             for (Field named : service.get("spec", "ports").items()) {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Why a machine has no namespaces for the boot tests, and what to type so that it has. */
-final class WayToTierA {
+final class WayToNamespaces {
     /** What forbids user namespaces: file, value, and the command against it. */
     private static final Map<String, String[]> SWITCHES = new LinkedHashMap<>();
 
@@ -26,19 +26,16 @@ final class WayToTierA {
                 new String[] {"0", "sudo sysctl -w user.max_user_namespaces=15000"});
     }
 
-    private WayToTierA() {}
+    private WayToNamespaces() {}
 
     /**
      * One paragraph.
      *
-     * @param reason what the start script found, empty where tier B was asked for
+     * @param reason what the start script found
      * @param root of the file system
      */
     static String text(String reason, Path root) {
-        if (reason.isEmpty()) {
-            return "BOOT_TIER=B asks for it; without that it is tier A, which changes nothing, wherever that is possible.";
-        }
-        String why = "Tier A, which changes nothing, is not possible here: "
+        String why = "a network for each pod is not possible here: "
                 + reason.strip().replaceAll("\\s*\\n\\s*", "; ") + ". To get it, ";
         String missing = reason.strip().replaceAll(" is not installed$", "");
         if (!missing.equals(reason.strip())) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is said to somebody whose machine has no namespaces for the boot tests. */
-class WayToTierATest {
+class WayToNamespacesTest {
     private static final String REFUSED = "unshare: unshare failed: Operation not permitted\n";
 
     @TempDir
@@ -27,7 +27,7 @@ class WayToTierATest {
         Files.createDirectories(root.resolve(file).getParent());
         Files.writeString(root.resolve(file), value + "\n");
 
-        assertThat(WayToTierA.text(REFUSED, root))
+        assertThat(WayToNamespaces.text(REFUSED, root))
                 .contains("not possible here: unshare: unshare failed: Operation not permitted. To get it, type: "
                         + "sudo sysctl -w " + command)
                 .doesNotContain("\n");
@@ -38,19 +38,14 @@ class WayToTierATest {
         Files.createDirectories(root.resolve("proc/sys/user"));
         Files.writeString(root.resolve("proc/sys/user/max_user_namespaces"), "95947\n");
 
-        assertThat(WayToTierA.text(REFUSED, root))
+        assertThat(WayToNamespaces.text(REFUSED, root))
                 .endsWith("To get it, type: sudo -E mvn verify -Pboot; in a container, start that with --privileged.");
     }
 
     @Test
     void aProgramIsMissing() {
-        assertThat(WayToTierA.text("ip is not installed", root))
+        assertThat(WayToNamespaces.text("ip is not installed", root))
                 .contains("not possible here: ip is not installed. To get it, type: sudo apt-get install iproute2");
-        assertThat(WayToTierA.text("unshare is not installed", root)).contains("apt-get install util-linux");
-    }
-
-    @Test
-    void itWasAskedFor() {
-        assertThat(WayToTierA.text("", root)).startsWith("BOOT_TIER=B asks for it");
+        assertThat(WayToNamespaces.text("unshare is not installed", root)).contains("apt-get install util-linux");
     }
 }
