@@ -26,11 +26,16 @@ public final class Etcd {
             .way("3.5.32", "3.6")
             .way("3.6.11", "3.7");
 
+    /** The image has neither a shell nor tar, so a file could not leave the pod. */
+    private static final String SNAPSHOT =
+            "Run etcdctl snapshot save on your own machine, through kubectl port-forward:"
+                    + " it is the way back if the change fails.";
+
     public static final SystemSpec SPEC = SystemSpec.of("etcd")
             // etcd-io/website op-guide/runtime-configuration, downgrades/downgrade_3_6.
             .growing(Etcd::grow)
             .shrinking(Etcd::shrink)
-            .upgrading("Run etcdctl snapshot save: it is the way back if the upgrade fails.", "")
+            .upgrading(SNAPSHOT, "")
             .downgrading(Etcd::goBack)
             .health(Etcd::health)
             .releases(RELEASES)
@@ -133,10 +138,14 @@ public final class Etcd {
         return version == null
                 ? Remedy.steps()
                 : Remedy.steps()
+                        .before(SNAPSHOT, List.of())
                         .before(
                                 "Let the cluster go back. This works for one minor version, from 3.6 on.",
                                 List.of(etcdctl(
-                                        set, now, "downgrade", "enable", version.major() + "." + version.minor())));
+                                        set, now, "downgrade", "enable", version.major() + "." + version.minor())))
+                        .before(
+                                "Go on when STORAGE VERSION is the older version for all members.",
+                                List.of(etcdctl(set, now, "endpoint", "status", "--cluster", "--write-out=table")));
     }
 
     /** With TLS, the client needs a certificate, and what it says without one is no answer. */
