@@ -140,10 +140,14 @@ public final class ElasticsearchChange implements SystemRules {
     @Override
     public Health health(Workload set, String pod) {
         Server server = Objects.requireNonNull(server(set.document()));
-        boolean tls = server.isHttps();
+        String url = (server.isHttps() ? "https" : "http") + "://localhost:9200/_cluster/health";
+        // The password stays in the pod, and out of the arguments of programs.
+        String login = "echo \"Authorization: Basic $(printf elastic:%s \"$ELASTIC_PASSWORD\" | base64 -w0)\"";
         return new Health(
                 Nodes.text(server.container(), "name"),
-                List.of("curl", "-sSk", (tls ? "https" : "http") + "://localhost:9200/_cluster/health"),
+                server.variable("ELASTIC_PASSWORD") == null
+                        ? List.of("curl", "-sSk", url)
+                        : List.of("sh", "-c", login + " | curl -sSk -H @- " + url),
                 "\"cluster_name\"",
                 answer -> answer.contains("\"status\":\"green\"") ? "" : answer);
     }
