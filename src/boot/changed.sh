@@ -8,9 +8,9 @@
 set -euo pipefail
 cd "${1:-$(dirname "$0")/../..}"
 
-# A system, as its files are called, and its tests.
+# A system, as its files are called, and its tests. Of the takeovers, CI runs Kafka's.
 declare -A tests=(
-  [kafka]='Kafka*' [cassandra]='Cassandra*' [search]='Elasticsearch*,OpenSearch*'
+  [kafka]='Kafka*,TakeOver*' [cassandra]='Cassandra*' [search]='Elasticsearch*,OpenSearch*'
   [zookeeper]='ZooKeeper*' [etcd]='Etcd*' [rabbitmq]='RabbitMq*' [valkey]='Valkey*' [postgresql]='PostgreSql*' [monitoring]='Monitoring*'
 )
 systems=(kafka cassandra search zookeeper etcd rabbitmq valkey postgresql monitoring)
@@ -40,12 +40,12 @@ while read -r file; do
   # What all share: the network, the kubelet, the build of the servers.
   [ -n "$found" ] || [[ $file == golden/* || $file == templates/* ]] || all "$file has changed"
 done < <(git diff --name-only "$base" HEAD -- golden templates src/boot src/nodes 'src/kube/cluster*' \
-  src/test/java/dev/statefulstack/{boot,nodes} src/test/resources/monitoring ':!golden/released')
+  src/test/java/dev/statefulstack/{boot,nodes} src/test/resources/monitoring src/test/charts/kafka ':!golden/released')
 
 commit=$(git rev-parse --short=7 HEAD)
 chosen=${systems[$((16#$commit % ${#systems[@]}))]}
 : "${starts[$chosen]:="chosen by commit $commit"}"
-names='End*,TakeOver*,Doctor*'
+names='End*,Doctor*'
 for system in "${systems[@]}"; do
   if [ -n "${starts[$system]:-}" ]; then
     echo "real servers: $system starts: ${starts[$system]}" >&2

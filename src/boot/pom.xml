@@ -18,6 +18,7 @@
     <module>cassandra-4.1</module>
     <module>clients</module>
     <module>elasticsearch-8.19</module>
+    <module>elasticsearch-9.5</module>
     <module>opensearch-2.19</module>
     <module>zookeeper-3.9</module>
   </modules>

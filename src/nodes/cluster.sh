@@ -91,7 +91,7 @@ hold() {
   rm -rf "$folder"
   mkdir -p "$folder/bin"
   ln -s "$(bash "$checkout/src/kube/programs.sh" path cluster)" "$folder/bin/cluster"
-  printf '#!/bin/sh\nGOGC=400 exec "%s" "$@"\n' "$(bash "$checkout/src/kube/programs.sh" path kubectl)" >"$folder/bin/kubectl"
+  printf '#!/bin/sh\nGOGC=400 GOMAXPROCS=1 exec "%s" "$@"\n' "$(bash "$checkout/src/kube/programs.sh" path kubectl)" >"$folder/bin/kubectl"
   chmod +x "$folder/bin/kubectl"
   echo $$ >"$folder/holder"
   . "$here/groups.sh"

@@ -60,7 +60,8 @@ exec 9<>open
 server() {
   local name=$1
   shift
-  GOGC=400 setsid "$@" >>"logs/$name.log" 2>&1 <&9 &
+  # With one thread, Go spends no time on looking for work.
+  GOGC=400 GOMAXPROCS=1 setsid "$@" >>"logs/$name.log" 2>&1 <&9 &
 }
 
 # The kubelet wants these values of the kernel, which are the whole machine's: it sees them, and nothing is changed.

@@ -92,12 +92,13 @@ scripts() {
   cp -a "$checkout/src/boot/images/$2/." "$1"
 }
 
-# jars LAYER MODULE PLACE: the jars of a module of src/boot at their place, and its classes in /opt/boot/classes.
+# jars LAYER MODULE PLACE [OTHER]: the jars of a module of src/boot at their place, and its classes, or those of the other, in /opt/boot/classes.
 jars() {
   local built=$checkout/target/boot/$2
   reads "$built/lib"
   mkdir -p "$1/$3" "$1/opt/boot"
   cp -al "$built/lib/." "$1/$3"
+  built=$checkout/target/boot/${4:-$2}
   if [ -d "$built/classes" ]; then
     reads "$built/classes"
     cp -al "$built/classes" "$1/opt/boot/classes"
@@ -107,6 +108,18 @@ jars() {
 # jar_version MODULE ARTIFACT
 jar_version() {
   basename "$checkout/target/boot/$1/lib/$2"-[0-9]*.jar .jar | sed "s/^$2-//"
+}
+
+# quick_java LAYER HOME: the command "java". These servers live for a minute and have little to do, so the start is what costs: no
+# second compiler, no verifier, a serial collector.
+quick_java() {
+  mkdir -p "$1/usr/local/bin"
+  cat >"$1/usr/local/bin/java" <<END
+#!/bin/bash
+exec $2/bin/java -XX:TieredStopAtLevel=1 -XX:+NeverActAsServerClassMachine -XX:NewRatio=7 -XX:-UsePerfData \\
+  -XX:-PrintWarnings -Xverify:none "\$@"
+END
+  chmod +x "$1/usr/local/bin/java"
 }
 
 shared_base() {
@@ -123,14 +136,7 @@ shared_java() {
   installed files "$(dpkg-query -S "$java/bin/java" | sed 's/:.*//')"
   # Java's own classes, ready to use; the package makes the file when it is installed.
   find "$java/lib/server" -name classes.jsa -exec cp {} "files$java/lib/server" ';'
-  mkdir -p files/usr/local/bin
-  # These servers live for a minute and have little to do, so the start is what costs: no second compiler, no verifier, a serial collector.
-  cat >files/usr/local/bin/java <<END
-#!/bin/bash
-exec $java/bin/java -XX:TieredStopAtLevel=1 -XX:+NeverActAsServerClassMachine -XX:NewRatio=7 -XX:-UsePerfData \\
-  -XX:-PrintWarnings -Xverify:none "\$@"
-END
-  chmod +x files/usr/local/bin/java
+  quick_java files "$java"
   pack files >layer
   rm -rf files
 }

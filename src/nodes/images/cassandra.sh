@@ -1,5 +1,12 @@
-# Cassandra of Maven Central.
+# Cassandra of Maven Central. Only PyPI has its cqlsh. The suite is this machine's, as that of the layer "java".
+debian server "$(. /etc/os-release && echo "$VERSION_CODENAME")" python3-cassandra python3-six
+# The newest that works with the driver of Debian 12.
+cqlsh=6.1.2
+once "$cache/cqlsh-$cqlsh" python3 -m pip download --quiet --no-deps --only-binary :all: "cqlsh==$cqlsh"
+python3 -m zipfile -e "$cache/cqlsh-$cqlsh"/*.whl server/usr/lib/python3/dist-packages
+printf '#!/bin/sh\nexec python3 -m cqlsh "$@"\n' >server/usr/local/bin/cqlsh
+chmod +x server/usr/local/bin/cqlsh
 scripts server cassandra
 jars server cassandra-5.0 opt/cassandra/lib
 image "cassandra:$(jar_version cassandra-5.0 cassandra-all)" '"Env":["PATH=/opt/cassandra/bin:'$path'","CASSANDRA_CONF=/etc/cassandra"],
-  "Entrypoint":["docker-entrypoint.sh"],"Cmd":["cassandra","-f"]' base java server
+  "Entrypoint":["docker-entrypoint.sh"],"Cmd":["cassandra","-f"]' java server

@@ -19,7 +19,7 @@ class CassandraNodesTest {
     @Test
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("cassandra")) {
-            Client client = start(scenario, Golden.read("cassandra", "three-nodes"));
+            start(scenario, Golden.read("cassandra", "three-nodes"));
             scenario.deleteByForce("cassandra-2");
             scenario.drainNodeOf("cassandra-1");
             // Cassandra's default, which the tests' image shortens: a node with a new disk looks for its former one in
@@ -29,9 +29,7 @@ class CassandraNodesTest {
                     THREE.jvmOption("-Dcassandra.ring_delay_ms=30000").yaml());
             scenario.loseDisk("cassandra-0");
             hasItsOwnCopy(scenario, "cassandra-0");
-
-            // Maven Central has no cqlsh, so the client sends the statement.
-            query(client, "ONE", Pages.block("cassandra", "cqlsh").split("'", -1)[1]);
+            assertThat(scenario.type(Pages.block("cassandra", "cqlsh"))).contains("repair_finish_ts");
         }
     }
 
@@ -45,7 +43,7 @@ class CassandraNodesTest {
             start(scenario, three.yaml());
             scenario.update("a fourth node", three.replicas(4).yaml());
             scenario.update("three again", three.yaml());
-            scenario.typeStepsFrom(three.image("cassandra:4.1.11").yaml());
+            scenario.typeStepsBetween("3.11.17", "4.1.11");
             scenario.expecting("the container cassandra ends again and again")
                     .stage("the disk of cassandra-2 is lost", () -> {
                         List<String> commands =
@@ -64,7 +62,7 @@ class CassandraNodesTest {
         }
     }
 
-    private static Client start(Scenario scenario, String yaml) throws IOException {
+    private static void start(Scenario scenario, String yaml) throws IOException {
         scenario.start(yaml);
         Client client = scenario.client("cassandra");
         query(
@@ -82,7 +80,6 @@ class CassandraNodesTest {
                         "QUORUM",
                         "INSERT INTO shop.orders (id) VALUES (" + number + ")"),
                 () -> client.ask("query", SERVICE, "dc1", "QUORUM", "SELECT id FROM shop.orders"));
-        return client;
     }
 
     /** Of a row that no read has repaired. */

@@ -54,7 +54,7 @@ public final class Client {
      * @throws AssertionError with the client's message where it could not be done
      */
     public synchronized String ask(String... words) {
-        commands.println(Namespace.in(String.join("\t", words)));
+        commands.println(String.join("\t", words));
         try {
             String answer = answers.readLine();
             if (answer == null || !answer.startsWith("ok ")) {

@@ -9,14 +9,14 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Elasticsearch on real nodes: the server alone, without x-pack. */
+/** Elasticsearch on real nodes, with TLS and a password. */
 class ElasticsearchNodesTest {
-    private static final String SERVICE = "http://elasticsearch.production.svc.cluster.local:9200";
+    private static final String SERVICE = "https://elasticsearch.production.svc.cluster.local:9200";
     private static final ElasticsearchStack FOUNDED = StatefulStack.elasticsearch("elasticsearch")
             .namespace("production")
             .replicas(3)
-            .insecure()
-            .image("docker.elastic.co/elasticsearch/elasticsearch:8.19.10")
+            .tls("elasticsearch-tls")
+            .password("elasticsearch-elastic", "password")
             .founded();
 
     @Test
@@ -46,14 +46,54 @@ class ElasticsearchNodesTest {
         }
     }
 
+    /** The modules for S3 and for schedules are in no public repository. So the server lets these requests in, and refuses them then. */
+    @Test
+    @Tag("release")
+    void theCommandsForSnapshotsAndANewCertificate() throws IOException {
+        ElasticsearchStack search = StatefulStack.elasticsearch("search")
+                .namespace("production")
+                .replicas(1)
+                .tls("search-tls")
+                .password("search-elastic", "password")
+                .config("cluster.remote.archive.seeds", "127.0.0.1:1")
+                .secureSetting("cluster.remote.archive.credentials", "backup-s3", "access_key");
+        try (Scenario scenario = new Scenario("elasticsearch")) {
+            secrets(scenario, search);
+            scenario.type(Pages.block("elasticsearch", "create secret"));
+            scenario.start(search.yaml());
+            assertThat(scenario.type(Pages.block("elasticsearch", "_snapshot")))
+                    .contains("repository type [s3] does not exist");
+            assertThat(scenario.type(Pages.block("elasticsearch", "_slm")))
+                    .contains("no handler found for uri [/_slm/policy/nightly]");
+            scenario.stage(
+                    "a restart",
+                    () -> scenario.type(Pages.block("elasticsearch", "rollout restart")
+                            + "kubectl -n production rollout status statefulset"));
+            scenario.certificate("search-tls", search.certificateNames());
+            scenario.awaitCertificate("search-0", 9200);
+        }
+    }
+
+    static void secrets(Scenario scenario, ElasticsearchStack stack) {
+        scenario.knowsPassword("a-password");
+        scenario.certificate(stack.name() + "-tls", stack.certificateNames());
+        scenario.type("kubectl -n production create secret generic " + stack.name()
+                + "-elastic --from-literal=password=$PASSWORD");
+    }
+
+    static Client client(Scenario scenario, int seconds) throws IOException {
+        return scenario.client("http", "" + seconds, "elastic:a-password", scenario.type("cat ca.crt"));
+    }
+
     private static Client start(Scenario scenario) throws IOException {
-        scenario.start(Golden.read("elasticsearch", "elasticsearch-8.19"));
-        Client client = scenario.client("http");
+        secrets(scenario, FOUNDED);
+        scenario.start(Golden.read("elasticsearch", "three-with-tls"));
+        Client client = client(scenario, 30);
         client.ask(
                 "PUT", SERVICE + "/orders", "{\"settings\": {\"number_of_shards\": 3, \"max_result_window\": 100000}}");
         scenario.eventually("the index has its copies", () -> isGreen(client, 3));
         scenario.afterEachStage(() -> isGreen(client, 3));
-        Client writer = scenario.client("http", "5");
+        Client writer = client(scenario, 5);
         scenario.keepWriting(number -> writer.ask("PUT", SERVICE + "/orders/_doc/" + number, "{}"), () -> {
             assertThat(client.ask("POST", SERVICE + "/orders/_refresh")).contains("\"failed\":0");
             return client.ask(

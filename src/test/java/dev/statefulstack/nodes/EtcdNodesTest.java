@@ -54,6 +54,23 @@ class EtcdNodesTest {
         }
     }
 
+    @Test
+    @Tag("release")
+    void aSnapshotAndTheWayBack() throws IOException {
+        try (Scenario scenario = new Scenario("etcd", "etcd-older")) {
+            start(scenario);
+            // The operator's own etcdctl is that of the image.
+            scenario.type("cp /proc/$(pgrep -of '^/usr/local/bin/etcd ')/exe etcdctl; PATH=$PWD:$PATH\n"
+                    + Pages.block("etcd", "snapshot save") + "grep -q etcd-2.etcd-headless etcd.db");
+            scenario.repeats("endpoint status", " 3\\.6\\.0 ");
+            scenario.update(
+                    "back to 3.5", FOUNDED.image("quay.io/coreos/etcd:v3.5.32").yaml());
+            assertThat(scenario.type(ETCDCTL + "endpoint status --cluster").lines())
+                    .hasSize(3)
+                    .allMatch(line -> line.contains(", 3.5."));
+        }
+    }
+
     private static void start(Scenario scenario) throws IOException {
         // The image has only etcd's own programs.
         scenario.cannotAnswer("-- (hostname|getent) ");

@@ -23,6 +23,7 @@ class KafkaNodesTest {
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             start(scenario, "combined-apache-3.9-plaintext");
+            scenario.typeStepsBetween("3.8.1", "3.9.1");
             scenario.update("an upgrade from 3.9 to 4.4", Golden.read("kafka", "combined-apache-4.4-plaintext"));
             assertThat(scenario.type(
                             IN_FIRST + "/opt/kafka/bin/kafka-features.sh --bootstrap-server localhost:9091 describe"))
@@ -38,6 +39,11 @@ class KafkaNodesTest {
                     "no replica lags",
                     () -> assertThat(scenario.type(Pages.block("day-90", "--under-replicated")))
                             .isEmpty());
+            // A log that grows in a scratch directory would get the broker evicted.
+            assertThat(scenario.type(IN_FIRST + "ls /opt/kafka/logs").lines())
+                    .allMatch(file -> file.startsWith("kafkaServer-gc.log"));
+            assertThat(scenario.type("kubectl -n production logs kafka-0 -c kafka"))
+                    .contains("(kafka.server.");
         }
     }
 
@@ -105,10 +111,7 @@ class KafkaNodesTest {
                     () -> scenario.type(
                             "kubectl -n production exec kafka-broker-100 -c kafka -- cat /etc/statefulstack/tls/client/tls.crt | cmp - tls.crt"));
             scenario.type(Pages.block("day-90", "create job") + jobsEnd);
-            scenario.eventually("the broker shows it", () -> scenario.type("""
-                    address=$(kubectl -n production get pod kafka-broker-100 -o jsonpath={.status.podIP})
-                    openssl s_client -connect $address:9092 | openssl x509 | cmp - tls.crt
-                    """));
+            scenario.awaitCertificate("kafka-broker-100", 9092);
         }
     }
 

@@ -167,20 +167,25 @@ class MonitoringNodesTest {
     @Tag("release")
     void elasticsearch() throws IOException {
         try (MonitoringRun run = new MonitoringRun("elasticsearch")) {
-            run.start(StatefulStack.elasticsearch("db").insecure().withoutMemoryMap());
-            Client client = run.scenario.client("http");
-            client.insist("PUT", "http://db:9200/orders/_doc/1", "{}");
+            var stack = StatefulStack.elasticsearch("db")
+                    .namespace("production")
+                    .tls("db-tls")
+                    .password("db-elastic", "password");
+            ElasticsearchNodesTest.secrets(run.scenario, stack);
+            run.start(stack);
+            Client client = ElasticsearchNodesTest.client(run.scenario, 30);
+            client.insist("PUT", "https://db:9200/orders/_doc/1", "{}");
             run.everyQueryHasData();
             run.anUpdateIsSilent("db");
 
-            client.insist("PUT", "http://db:9200/many", "{\"settings\": {\"number_of_replicas\": 5}}");
+            client.insist("PUT", "https://db:9200/many", "{\"settings\": {\"number_of_replicas\": 5}}");
             run.fires("ReplicasMissing");
             client.insist(
                     "PUT",
-                    "http://db:9200/nowhere?wait_for_active_shards=0",
+                    "https://db:9200/nowhere?wait_for_active_shards=0",
                     "{\"settings\": {\"routing.allocation.require._name\": \"none\"}}");
             run.fires("ShardsMissing");
-            client.insist("DELETE", "http://db:9200/many,nowhere");
+            client.insist("DELETE", "https://db:9200/many,nowhere");
             run.stop("db-1 db-2");
             run.fires("NoAnswer");
             run.allComeBack();

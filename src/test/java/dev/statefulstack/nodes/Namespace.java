@@ -1,13 +1,8 @@
 package dev.statefulstack.nodes;
 
-/**
- * The namespace of a scenario. Tests, pages and golden files all say {@code production}; {@code -Dnodes.namespace=other} puts
- * another in its place, so that two runs can share a cluster.
- */
+/** The namespace of a scenario, as pages and golden files call it. */
 final class Namespace {
-    private static final String USUAL = "production";
-
-    static final String NAME = System.getProperty("nodes.namespace", USUAL);
+    static final String NAME = "production";
 
     static final String CREATE = """
             kubectl wait --for=delete namespace/production --timeout=10m
@@ -24,12 +19,4 @@ final class Namespace {
             """;
 
     private Namespace() {}
-
-    static boolean sharesTheCluster() {
-        return !NAME.equals(USUAL);
-    }
-
-    static String in(String text) {
-        return text.replace(USUAL, NAME);
-    }
 }

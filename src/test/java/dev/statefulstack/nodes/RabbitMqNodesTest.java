@@ -41,7 +41,19 @@ class RabbitMqNodesTest {
             scenario.update("a fourth node", THREE.replicas(4).yaml());
             scenario.afterEachStage(() -> replicas(scenario, 3));
             scenario.update("three again", THREE.yaml());
-            scenario.typeStepsFrom(THREE.image("rabbitmq:4.2.8-management").yaml());
+            scenario.typeStepsBetween("3.13.7", "4.0.9");
+            // The same password under another key, so that the client goes on.
+            scenario.knowsPassword(scenario.secret("rabbitmq", "password"));
+            scenario.type("kubectl -n production create secret generic other --from-literal=password=$PASSWORD");
+            scenario.update(
+                    "another Secret for the password",
+                    THREE.admin("admin", "other", "password").yaml());
+            // There is no Docker, so the image runs in a pod.
+            assertThat(scenario.type(Pages.block("rabbitmq", "hash_password")
+                            .replaceFirst(
+                                    "docker run --rm -it \\S+",
+                                    "kubectl -n production exec -i rabbitmq-0 -c rabbitmq --")))
+                    .containsPattern("[A-Za-z0-9+/]{48}");
             scenario.stage(
                     "all stop at once",
                     () -> scenario.type("kubectl -n production delete pod rabbitmq-{0,1,2} --grace-period=1"));

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scenario implements AutoCloseable {
     /** Between two tries: each takes the processor from the servers. */
-    static final Duration PAUSE = Duration.ofSeconds(3);
+    static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final int SECONDS_BETWEEN_ROUNDS = 10;
     private static final Pattern END_OF_COMMAND = Pattern.compile("(?<![&|\\\\])\n");
@@ -50,6 +50,7 @@ public final class Scenario implements AutoCloseable {
     private @Nullable Writes writes;
     private Runnable caughtUp = () -> {};
     private String unanswered = "";
+    private String prelude = "";
     private boolean mayLose;
 
     /** The arguments are scripts in {@code src/nodes/images}. */
@@ -68,7 +69,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Runs commands in the scenario's own folder. */
     public Result run(String commands) {
-        return cluster.run("cd '" + folder + "'\n" + Namespace.in(commands));
+        return cluster.run("cd '" + folder + "'\n" + prelude + commands);
     }
 
     /** Runs commands that have to succeed, and returns what they print. */
@@ -84,7 +85,7 @@ public final class Scenario implements AutoCloseable {
     public String file(String name, String text) {
         String made = IMAGE.matcher(text).replaceAll(image -> made(image.group()));
         try {
-            Files.writeString(folder.resolve(name), Namespace.in(made));
+            Files.writeString(folder.resolve(name), made);
             return name;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -107,6 +108,15 @@ public final class Scenario implements AutoCloseable {
                 [ -e ca.crt ] || cp tls.crt ca.crt
                 kubectl -n production create secret generic %s --from-file=tls.key,tls.crt,ca.crt --dry-run=client -o yaml | kubectl apply -f -
                 """.formatted(String.join(",DNS:", names), secret));
+    }
+
+    /** Waits until a server shows the newest certificate. */
+    public void awaitCertificate(String pod, int port) {
+        String address = type("kubectl -n production get pod " + pod + " -o jsonpath={.status.podIP}");
+        eventually(
+                pod + " shows the new certificate",
+                () -> type("openssl s_client -connect " + address + ":" + port
+                        + " </dev/null | openssl x509 | cmp - tls.crt"));
     }
 
     public String secret(String name, String key) {
@@ -191,16 +201,11 @@ public final class Scenario implements AutoCloseable {
     }
 
     public void drainNodeOf(String pod) {
-        String get = "kubectl -n production get pod " + pod + " -o jsonpath=";
-        String node = type(get + "{.spec.nodeName}");
-        String only = Namespace.sharesTheCluster()
-                ? " --pod-selector=app.kubernetes.io/instance="
-                        + type(get + "'{.metadata.labels.app\\.kubernetes\\.io/instance}'")
-                : "";
+        String node = type("kubectl -n production get pod " + pod + " -o jsonpath={.spec.nodeName}");
         // On a small machine the other nodes have no room, and the pod waits until its own is back.
         expecting("no node takes it: .* unschedulable").stage("a node is drained", () -> {
             try {
-                type(Pages.block("day-90", "kubectl drain").strip().replace("NODE", node) + only);
+                type(Pages.block("day-90", "kubectl drain").replace("NODE", node));
             } finally {
                 type("kubectl uncordon " + node);
             }
@@ -218,13 +223,25 @@ public final class Scenario implements AutoCloseable {
 
     /** Goes to other manifests by the steps of {@code plan --live}, word by word. */
     public void update(String what, String yaml) {
-        follow(what, "--live " + file("manifests.yaml", yaml));
+        type("kubectl -n production get statefulsets --no-headers -o custom-columns=:metadata.name,:spec.replicas"
+                + " | while read -r name replicas; do\n"
+                + Pages.block("day-90", "availableReplicas")
+                        .replace("kafka", "$name")
+                        .replace("=3", "=$replicas") + "done");
+        follow(what, "--live " + file("manifests.yaml", yaml), "");
     }
 
-    /** Types the steps from manifests whose image is not here to those that run. It proves the commands, and not the upgrade. */
-    public void typeStepsFrom(String older) throws IOException {
-        Files.writeString(folder.resolve("older.yaml"), Namespace.in(older));
-        follow("the commands of an upgrade", "older.yaml manifests.yaml");
+    /** Types what {@code plan} runs in pods between two tags that are not here. It proves the commands, and not the upgrade. */
+    public void typeStepsBetween(String older, String newer) {
+        for (String tag : List.of(older, newer)) {
+            type("sed -E 's/( image: .*:).*/\\1" + tag + "/' manifests.yaml >" + tag + ".yaml");
+        }
+        follow("the commands from " + older + " to " + newer, older + ".yaml " + newer + ".yaml", " exec ");
+    }
+
+    /** From now on the operator has it in {@code PASSWORD}, and types it where a command asks. */
+    public void knowsPassword(String password) {
+        prelude = "PASSWORD=" + password + "; exec <<<$PASSWORD\n";
     }
 
     /** For a step that tells its reader to look: commands with these words are typed again while they print that. */
@@ -232,11 +249,14 @@ public final class Scenario implements AutoCloseable {
         repeated.put(words, Pattern.compile(whilePrinting));
     }
 
-    private void follow(String what, String versions) {
+    private void follow(String what, String versions, String withWords) {
         String plan = statefulstack.run("plan --fail-on none " + versions);
-        String commands = new Procedure(plan).commands();
+        List<String> commands = END_OF_COMMAND
+                .splitAsStream(new Procedure(plan).commands())
+                .filter(command -> !command.isBlank() && command.contains(withWords))
+                .toList();
         assertThat(commands).as(plan).isNotEmpty();
-        stage(what, () -> END_OF_COMMAND.splitAsStream(commands).forEach(this::typeStep));
+        stage(what, () -> commands.forEach(this::typeStep));
     }
 
     private void typeStep(String command) {

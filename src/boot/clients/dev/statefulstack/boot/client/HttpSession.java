@@ -1,24 +1,31 @@
 package dev.statefulstack.boot.client;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 
 /** Requests by HTTP: the command is the method, then the address and the body. */
 final class HttpSession implements Main.Session {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5)).build();
-
+    private final HttpClient client;
     private final Duration limit;
+    private final String login;
 
-    /** @param options the seconds after which a request is given up */
-    HttpSession(List<String> options) {
+    /** @param options the seconds after which a request is given up; then user:password and the issuer's certificate */
+    HttpSession(List<String> options) throws IOException, GeneralSecurityException {
         limit = options.isEmpty() ? LIMIT : Duration.ofSeconds(Long.parseLong(options.get(0)));
+        login = options.size() > 1 ? options.get(1) : "";
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
+        client = (options.size() > 2 ? builder.sslContext(Trust.in(options.get(2))) : builder).build();
     }
 
     @Override
@@ -26,6 +33,11 @@ final class HttpSession implements Main.Session {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(arguments.get(0)))
                 .timeout(limit)
                 .header("Content-Type", "application/json");
+        if (!login.isEmpty()) {
+            request.header(
+                    "Authorization",
+                    "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+        }
         request.method(
                 command,
                 arguments.size() > 1

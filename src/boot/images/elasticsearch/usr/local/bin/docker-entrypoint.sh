@@ -1,28 +1,29 @@
 #!/usr/bin/env bash
 # eswrapper, without the programs that are in no public repository.
 set -e
-
-# The transport is a module: a folder with its jars and a description. The server's class path must not hold them too.
 home=/tmp/elasticsearch-home
-module=$home/modules/transport-netty4
-mkdir -p "$module"
+lib=/usr/share/elasticsearch/lib
+version=$(echo "$lib"/transport-netty4-*.jar)
+version=${version##*-} version=${version%.jar}
+
+# module NAME CLASS EXTENDED JAR...: a folder with its jars and a description, if this version has it.
+module() {
+  local folder=$home/modules/$1
+  [ -e "$lib/$1-$version.jar" ] || return 0
+  mkdir -p "$folder"
+  ln -sf "$lib/$1-$version.jar" "${@:4}" "$folder/"
+  printf '%s\n' "name=$1" "description=$1" "version=$version" "elasticsearch.version=$version" java.version=17 \
+    "classname=org.elasticsearch.$2" "extended.plugins=$3" >"$folder/plugin-descriptor.properties"
+}
+module transport-netty4 transport.netty4.Netty4Plugin '' "$lib"/netty-*.jar
+module x-pack-core xpack.core.XPackPlugin ''
+module x-pack-security xpack.security.Security x-pack-core "$lib"/{netty,transport-netty4}-*.jar
+
+# The server's class path must not hold those jars too.
 path=/opt/boot/classes
-for jar in /usr/share/elasticsearch/lib/*.jar; do
-  case $jar in
-    */netty-*.jar | */transport-netty4-*.jar) ln -sf "$jar" "$module/" ;;
-    *) path=$path:$jar ;;
-  esac
+for jar in "$lib"/*.jar; do
+  compgen -G "$home/modules/*/${jar##*/}" >/dev/null || path=$path:$jar
 done
-version=$(echo /usr/share/elasticsearch/lib/transport-netty4-*.jar)
-version=${version##*-}
-cat >"$module/plugin-descriptor.properties" <<EOF
-name=transport-netty4
-description=transport
-version=${version%.jar}
-elasticsearch.version=${version%.jar}
-java.version=17
-classname=org.elasticsearch.transport.netty4.Netty4Plugin
-EOF
 # It holds several options.
 # shellcheck disable=SC2086
 exec java $ES_JAVA_OPTS -XX:+UseSerialGC -Dio.netty.allocator.type=unpooled -Dlog4j2.level=INFO -cp "$path" \
