@@ -885,6 +885,9 @@
                   <executable>go</executable>
                   <arguments>
                     <argument>run</argument>
+                    <!-- As in programs.sh, so that Go's own library is compiled once. -->
+                    <argument>-trimpath</argument>
+                    <argument>-gcflags=all=-l -dwarf=false -c=1</argument>
                     <argument>github.com/rhysd/actionlint/cmd/actionlint@v1.7.12</argument>
                     <!-- Otherwise it depends on the machine whether shellcheck and pyflakes run too. -->
                     <argument>-shellcheck=</argument>

@@ -44,8 +44,8 @@ build() {
   mkdir -p "$(dirname "$binary")"
   # Without inlining and debug information, the compiler needs a third less time, and that is most of what a test run pays.
   # It uses all processors for minutes, so it lets everything else go first.
-  # With more memory, it collects less garbage.
-  GOGC=400 nice go build -modfile "$(modules "$program").mod" -buildvcs=false -trimpath -o "$binary.$$" "-gcflags=all=-l -dwarf=false" \
+  # It saves another fifth with one thread for each package, and without collecting garbage.
+  GOGC=off GOMEMLIMIT=1536MiB nice go build -modfile "$(modules "$program").mod" -buildvcs=false -trimpath -o "$binary.$$" "-gcflags=all=-l -dwarf=false -c=1" \
     -ldflags "-s -w -X k8s.io/component-base/version.gitVersion=$version" "$(package "$program")"
   # Other checkouts may still use theirs.
   find "$(dirname "$binary")" -name "$program-????????????????" -mtime +7 -delete

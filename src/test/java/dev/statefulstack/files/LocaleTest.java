@@ -47,8 +47,8 @@ class LocaleTest {
         assumeThat(System.getProperty("os.name")).doesNotStartWith("Windows");
         Files.writeString(
                 folder.resolve("run.sh"),
-                "exec '" + Processes.tool("java") + "' -cp '" + Processes.CLASS_PATH + "' dev.statefulstack.Main "
-                        + arguments + "\n");
+                "exec '" + Processes.tool("java") + "' -XX:TieredStopAtLevel=1 -cp '" + Processes.CLASS_PATH
+                        + "' dev.statefulstack.Main " + arguments + "\n");
         List<String> command = new ArrayList<>(List.of("/bin/sh", "run.sh"));
         return Processes.run(folder, Map.of("LC_ALL", "POSIX", "LANG", "POSIX"), command);
     }

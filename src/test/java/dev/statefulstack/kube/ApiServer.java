@@ -134,9 +134,11 @@ public enum ApiServer {
 
     /** The process ends with this one, since its standard input does. */
     private void start() throws IOException {
-        Process process = new ProcessBuilder(Objects.requireNonNull(path()).toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        ProcessBuilder builder =
+                new ProcessBuilder(Objects.requireNonNull(path()).toString());
+        // It answers one question at a time, and its heap is small.
+        builder.environment().putAll(Map.of("GOGC", "800", "GOMAXPROCS", "1"));
+        Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         requests = process.outputWriter(StandardCharsets.UTF_8);
         answers = process.inputReader(StandardCharsets.UTF_8);
     }

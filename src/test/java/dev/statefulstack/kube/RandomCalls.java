@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,9 @@ import org.yaml.snakeyaml.Yaml;
  * in {@code kube/arguments.yaml}, so that a new option needs a line there at most.
  */
 final class RandomCalls {
+    /** To sort them takes longer than to make a stack. */
+    private static final Map<Class<?>, List<Method>> METHODS = new ConcurrentHashMap<>();
+
     private static final Map<String, List<Object>> BY_NAME = read();
 
     /** What users may give as the source of a variable. */
@@ -76,9 +80,14 @@ final class RandomCalls {
     }
 
     private static Stream<Method> methods(Class<?> type) {
-        return Arrays.stream(type.getMethods())
-                .filter(method -> !method.isBridge())
-                .sorted(Comparator.comparing(Method::toString));
+        return METHODS
+                .computeIfAbsent(
+                        type,
+                        missing -> Arrays.stream(missing.getMethods())
+                                .filter(method -> !method.isBridge())
+                                .sorted(Comparator.comparing(Method::toString))
+                                .toList())
+                .stream();
     }
 
     <T> T any(List<T> list) {

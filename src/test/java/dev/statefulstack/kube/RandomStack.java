@@ -83,6 +83,19 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
         return own.isEmpty() ? options() : own;
     }
 
+    /** With one more call: the method, or an option that takes what the method belongs to. Chance alone needs long for rare ones. */
+    RandomStack towards(Method wanted, long seed) {
+        RandomCalls random = new RandomCalls(new SplittableRandom(seed));
+        List<Method> ways = options().stream()
+                .filter(option -> option.equals(wanted)
+                        || Arrays.toString(option.getGenericParameterTypes())
+                                .contains(wanted.getDeclaringClass().getName()))
+                .toList();
+        return ways.isEmpty() || !isEmitted()
+                ? this
+                : then(random.any(ways), random).mended(random);
+    }
+
     /** Whether it can be written. */
     boolean isEmitted() {
         return errors.isEmpty();

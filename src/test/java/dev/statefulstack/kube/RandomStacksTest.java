@@ -67,11 +67,14 @@ class RandomStacksTest {
             Set<Method> unseen = options(system);
             unseen.removeAll(written);
             for (long seed = 0; seed < MOST_SEEDS && !unseen.isEmpty(); seed++) {
-                RandomStack stack = RandomStack.of(system, seed);
-                if (stack.isEmitted()) {
-                    stack.calls().stream().flatMap(Call::methods).forEach(written::add);
-                    unseen.removeAll(written);
+                RandomStack begun = RandomStack.of(system, seed);
+                for (Method option : unseen) {
+                    RandomStack stack = written.contains(option) ? begun : begun.towards(option, seed);
+                    if (stack.isEmitted()) {
+                        stack.calls().stream().flatMap(Call::methods).forEach(written::add);
+                    }
                 }
+                unseen.removeAll(written);
             }
             missing.addAll(unseen);
         }

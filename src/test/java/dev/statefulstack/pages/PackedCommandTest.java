@@ -60,7 +60,6 @@ class PackedCommandTest {
     void everyExampleAndEveryPageRuns() throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Processes.tool("java"),
-                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 only(unpacked.resolve("lib"), ".jar").toString(),
                 Files.writeString(folder.resolve("RunAll.java"), """

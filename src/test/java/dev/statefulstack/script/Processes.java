@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +24,23 @@ public final class Processes {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
+    /** A JVM that lives for seconds gains nothing from its second compiler, which takes the other core. */
+    private static List<String> quick(List<String> command) {
+        List<String> quick = new ArrayList<>(command);
+        if (command.get(0).equals(tool("java"))) {
+            quick.addAll(1, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        } else if (command.get(0).equals(tool("jshell"))) {
+            quick.addAll(1, List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+        }
+        return quick;
+    }
+
     public static Result run(Path folder, Map<String, String> environment, List<String> command)
             throws IOException, InterruptedException {
         Path out = Files.createTempFile("out", null);
         Path err = Files.createTempFile("err", null);
         try {
-            ProcessBuilder builder = new ProcessBuilder(command)
+            ProcessBuilder builder = new ProcessBuilder(quick(command))
                     .directory(folder.toFile())
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile());

@@ -21,6 +21,7 @@ class CompareVersionsTest {
     private static String run(int exitCode, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "src/release/Versions.java");

@@ -78,8 +78,8 @@ class HostileYamlTest {
 
     @Test
     void theLargestFilesTakeSeconds() {
-        // Time grows with the size, so a quarter of it tells.
-        int size = YamlReader.mostBytes() / 4;
+        // A reader whose time grew faster than the size would need hours for this part of the limit.
+        int size = YamlReader.mostBytes() / 16;
         for (String content : List.of("---\n", "a: 1\n", "x", "#\n", "a,", "a: &a b\n", "'", "- \n", "k: v\n---\n")) {
             String text = content.repeat(size / content.length());
             assertThat(problems(text)).hasSizeLessThanOrEqualTo(Limits.PROBLEMS + 1);

@@ -24,9 +24,16 @@ class YamlPropertyTest {
         assertThat(reader.read(YamlWriter.write(List.of(document)))).containsExactly(document);
     }
 
+    /** One property, because making the trees takes most of the time. */
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void anyTreesAreReadBackByAnyReader(@ForAll("documents") List<MapNode> documents, @ForAll Readers reader) {
-        assertThat(reader.read(YamlWriter.write(documents))).isEqualTo(documents);
+    void anyTreesAreWrittenAlikeAndReadBackByAnyReader(
+            @ForAll("documents") List<MapNode> documents, @ForAll Readers reader) {
+        String text = YamlWriter.write(documents);
+        assertThat(reader.read(text)).isEqualTo(documents);
+        assertThat(YamlWriter.write(
+                        documents.stream().map(YamlPropertyTest::copy).toList()))
+                .isEqualTo(text);
+        assertThat(text).endsWith("\n").doesNotEndWith("\n\n").doesNotContain("\r");
     }
 
     @Property
@@ -35,22 +42,6 @@ class YamlPropertyTest {
                 .isTrue();
         assertThat(!YamlStringsTest.isPlainKey(text) || GoYaml.takesForString(text))
                 .isTrue();
-    }
-
-    @Property(edgeCases = EdgeCasesMode.NONE)
-    void anyTreeIsWrittenTheSameTwice(@ForAll("documents") List<MapNode> documents) {
-        String first = YamlWriter.write(documents);
-        assertThat(YamlWriter.write(
-                        documents.stream().map(YamlPropertyTest::copy).toList()))
-                .isEqualTo(first);
-    }
-
-    @Property(edgeCases = EdgeCasesMode.NONE)
-    void anyDocumentEndsInExactlyOneLineFeedAndHasNoCarriageReturn(@ForAll("documents") List<MapNode> documents) {
-        assertThat(YamlWriter.write(documents))
-                .endsWith("\n")
-                .doesNotEndWith("\n\n")
-                .doesNotContain("\r");
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
