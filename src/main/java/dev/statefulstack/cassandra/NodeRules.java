@@ -167,7 +167,7 @@ final class NodeRules implements Check {
         for (MapNode mount : Nodes.maps(node.container(), "volumeMounts")) {
             String name = Nodes.text(mount, "name");
             String path = Nodes.text(mount, "mountPath");
-            claimed |= path.equals(CassandraImage.DATA) && isClaim(node, name);
+            claimed |= path.equals(CassandraImage.DATA) && node.set().hasClaimTemplate(name);
             if (CassandraImage.REWRITTEN.contains(path) && isReadOnly(node, name)) {
                 node.reportSet(
                         CONFIG_MOUNT,
@@ -194,15 +194,6 @@ final class NodeRules implements Check {
                     "the pod has no fsGroup",
                     "set fsGroup: " + CassandraImage.USER);
         }
-    }
-
-    private static boolean isClaim(Node node, String volume) {
-        for (MapNode claim : node.set().claimTemplates()) {
-            if (Nodes.text(claim, "metadata", "name").equals(volume)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean isReadOnly(Node node, String name) {

@@ -45,7 +45,7 @@ record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersi
             validated(sets);
         }
         for (StatefulSetPair set : sets) {
-            if (to.minor() == 35 && from.minor() < 35 && Rollout.isParallel(set.after())) {
+            if (to.minor() == 35 && from.minor() < 35 && set.after().isParallel()) {
                 verdicts.add(
                         Effect.IN_PLACE,
                         STUCK,

@@ -120,7 +120,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
         Map<String, String> mounts = new LinkedHashMap<>();
         for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
             String volume = Nodes.text(mount, "name");
-            if (Recreation.claims(set).containsKey(volume) || isClaim(set, volume)) {
+            if (isClaim(set, volume)) {
                 String place = Nodes.text(mount, "mountPath");
                 String below = Nodes.text(mount, "subPath") + Nodes.text(mount, "subPathExpr");
                 mounts.merge(
@@ -134,7 +134,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
 
     private static boolean isClaim(Workload set, String volume) {
         MapNode listed = Nodes.named(set.volumes(), volume);
-        return listed != null && listed.get("persistentVolumeClaim") != null;
+        return set.hasClaimTemplate(volume) || (listed != null && listed.get("persistentVolumeClaim") != null);
     }
 
     private void mounts(MapNode before, MapNode after) {
@@ -215,7 +215,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
         List<String> paths = new ArrayList<>();
         for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
             String volume = Nodes.text(mount, "name");
-            if (Recreation.claims(set).containsKey(volume) || isClaim(set, volume)) {
+            if (isClaim(set, volume)) {
                 paths.add(Nodes.text(mount, "mountPath"));
             }
         }

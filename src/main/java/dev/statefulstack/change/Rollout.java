@@ -35,11 +35,7 @@ record Rollout(Workload set, List<String> pods, KubernetesVersion version) {
     }
 
     boolean isOrdered() {
-        return !isParallel(set);
-    }
-
-    static boolean isParallel(Workload set) {
-        return Nodes.text(set.document().root(), "spec", "podManagementPolicy").equals("Parallel");
+        return !set.isParallel();
     }
 
     static boolean isOnDelete(Workload set) {

@@ -76,7 +76,7 @@ final class ScaleChange {
     }
 
     private static String pods(StatefulSetPair set) {
-        boolean parallel = Rollout.isParallel(set.after());
+        boolean parallel = set.after().isParallel();
         if (set.after().replicas() > set.before().replicas()) {
             List<String> added = set.addedPods();
             return shown(added)

@@ -125,11 +125,9 @@ public abstract class ServerBase {
     /** Whether a claim of the set is mounted at the directory or above it. */
     public final boolean keeps(String directory) {
         for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
-            for (MapNode claim : set.claimTemplates()) {
-                if ((directory + "/").startsWith(Nodes.text(mount, "mountPath") + "/")
-                        && Nodes.text(claim, "metadata", "name").equals(Nodes.text(mount, "name"))) {
-                    return true;
-                }
+            if ((directory + "/").startsWith(Nodes.text(mount, "mountPath") + "/")
+                    && set.hasClaimTemplate(Nodes.text(mount, "name"))) {
+                return true;
             }
         }
         return false;

@@ -132,6 +132,15 @@ public record Workload(Document document, MapNode template) {
         return Nodes.maps(document.root(), "spec", "volumeClaimTemplates");
     }
 
+    public boolean hasClaimTemplate(String volume) {
+        for (MapNode claim : claimTemplates()) {
+            if (Nodes.text(claim, "metadata", "name").equals(volume)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public String serviceName() {
         return Nodes.text(document.root(), "spec", "serviceName");
     }

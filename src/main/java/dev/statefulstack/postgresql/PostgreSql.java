@@ -157,17 +157,11 @@ public final class PostgreSql {
             boolean isPart = mount.get("subPath") != null || mount.get("subPathExpr") != null;
             if (!isPart
                     && Nodes.text(mount, "mountPath").replaceAll("/$", "").equals(directory.replaceAll("/$", ""))
-                    && Nodes.named(claims(server), Nodes.text(mount, "name")) != null) {
+                    && server.set().hasClaimTemplate(Nodes.text(mount, "name"))) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static List<MapNode> claims(Server server) {
-        return server.set().claimTemplates().stream()
-                .map(claim -> claim.get("metadata") instanceof MapNode metadata ? metadata : claim)
-                .toList();
     }
 
     /** Source: PostgreSQL documentation: pg_isready. */

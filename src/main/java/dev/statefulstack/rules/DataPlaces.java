@@ -9,8 +9,6 @@ import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.tree.MapNode;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Data that a member does not find again: it is on no volume, or under a name that changes. */
 final class DataPlaces implements Check {
@@ -54,7 +52,7 @@ final class DataPlaces implements Check {
         String other = "";
         for (MapNode container : set.containers()) {
             boolean hasClaim = Nodes.maps(container, "volumeMounts").stream()
-                    .anyMatch(mount -> Nodes.named(claims(set), Nodes.text(mount, "name")) != null);
+                    .anyMatch(mount -> set.hasClaimTemplate(Nodes.text(mount, "name")));
             boolean serves = !Nodes.maps(container, "ports").isEmpty();
             if (hasClaim && serves) {
                 return;
@@ -69,16 +67,6 @@ final class DataPlaces implements Check {
                     "only " + other + " has the claim, and " + server + ", which clients reach, has none",
                     "mount it in " + server + " too, where the server keeps its data");
         }
-    }
-
-    private static List<MapNode> claims(Workload set) {
-        List<MapNode> names = new ArrayList<>();
-        for (MapNode claim : set.claimTemplates()) {
-            if (claim.get("metadata") instanceof MapNode metadata) {
-                names.add(metadata);
-            }
-        }
-        return names;
     }
 
     /** Bitnami's images keep data elsewhere. */
@@ -98,10 +86,8 @@ final class DataPlaces implements Check {
             if (Nodes.text(mount, "readOnly").equals("true")) {
                 continue;
             }
-            for (MapNode each : server.set().claimTemplates()) {
-                if (Nodes.text(each, "metadata", "name").equals(Nodes.text(mount, "name"))) {
-                    claim = Nodes.text(mount, "name") + " at " + Nodes.text(mount, "mountPath");
-                }
+            if (server.set().hasClaimTemplate(Nodes.text(mount, "name"))) {
+                claim = Nodes.text(mount, "name") + " at " + Nodes.text(mount, "mountPath");
             }
         }
         if (!claim.isEmpty() && !isMoved(server, data, all)) {
