@@ -10,8 +10,10 @@ import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.systems.Systems;
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -204,6 +206,36 @@ class AskServersTest {
                         "curl -sSk http://localhost:9200/_cluster/health",
                         pod -> "{\"cluster_name\":\"search\",\"status\":\"red\"}"))
                 .contains("curl: {\"cluster_name\":\"search\",\"status\":\"red\"}");
+    }
+
+    @Test
+    void elasticsearchGetsThePasswordOfItsPodAndNoArgumentHasIt(@TempDir Path folder) throws Exception {
+        AnyStack search = StatefulStack.elasticsearch("search")
+                .namespace("production")
+                .tls("search-tls")
+                .password("search", "password");
+        List<String> words = new Doctor(
+                        Snapshot.ofText("kubectl", running(search)).documents(), List.of(), Systems.changes())
+                .questions().stream()
+                        .map(Question::words)
+                        .filter(each -> each.contains("sh"))
+                        .findFirst()
+                        .orElseThrow();
+        Path curl = Files.writeString(folder.resolve("curl"), "#!/bin/sh\necho \"$*\"; cat\n");
+        assertThat(curl.toFile().setExecutable(true)).isTrue();
+        String password = "a %s \"$b\" \\n".repeat(10);
+
+        Processes.Result result = Processes.run(
+                folder,
+                Map.of("PATH", folder + File.pathSeparator + System.getenv("PATH"), "ELASTIC_PASSWORD", password),
+                words.subList(words.indexOf("--") + 1, words.size()));
+
+        assertThat(result.out().lines())
+                .containsExactly(
+                        "-sSk -H @- https://localhost:9200/_cluster/health",
+                        "Authorization: Basic "
+                                + Base64.getEncoder()
+                                        .encodeToString(("elastic:" + password).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** With a program in the place of kubectl: one question hangs, one has no program, and one is answered. */
