@@ -60,8 +60,9 @@ public final class Change {
         Verdicts verdicts = new Verdicts();
         WrongTypes types;
         String hint;
+        ClusterState cluster = null;
         if (before.isCluster()) {
-            ClusterState cluster = new ClusterState(before.documents(), after.documents(), before.isComplete());
+            cluster = new ClusterState(before.documents(), after.documents(), before.isComplete());
             types = new WrongTypes(cluster.before(), cluster.after(), to);
             hint = cluster.hint(after.isPart());
             cluster.check(verdicts);
@@ -103,7 +104,7 @@ public final class Change {
         // Systems know better in which order their sets go.
         SimultaneousRollouts.check(versions, rolling, systems, verdicts);
         return new Change(
-                types.over(verdicts.all()),
+                types.over(cluster == null ? verdicts.all() : cluster.over(verdicts.all())),
                 applied,
                 hint,
                 new Applier(Applier.Tool.KUBECTL, false),

@@ -5,9 +5,11 @@ import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
@@ -137,6 +139,22 @@ final class ClusterState {
                                         : ""));
             }
         }
+    }
+
+    /** The same verdicts, with what the status of a set adds to its rollout. */
+    List<Verdict> over(List<Verdict> verdicts) {
+        Map<String, Document> sets = new HashMap<>();
+        for (Kept each : kept) {
+            if (each.after().kind().equals("StatefulSet")) {
+                sets.put(Matching.key(each.after()), each.object().document());
+            }
+        }
+        List<Verdict> all = new ArrayList<>();
+        for (Verdict verdict : verdicts) {
+            Document stored = sets.get(Matching.key(verdict.spot().object().document()));
+            all.add(stored != null && verdict.effect() == Effect.ROLLS ? YoungPods.waitFor(verdict, stored) : verdict);
+        }
+        return all;
     }
 
     private static List<Difference> differences(Document before, Document after) {

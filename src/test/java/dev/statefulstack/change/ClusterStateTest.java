@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Manifests against what kubectl prints of a cluster. */
 class ClusterStateTest {
@@ -94,6 +96,26 @@ class ClusterStateTest {
                 .as("a server-side apply removes what it owns")
                 .contains("env[B]: gone")
                 .doesNotContain("env[DEBUG]: gone");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Parallel, 3, 0, kubectl -n production wait statefulset/db '--for=jsonpath={.status.availableReplicas}=3'",
+        "Parallel, 3, 1, availableReplicas}=3",
+        "Parallel, 2, 1, 'have been so for 60 s., commands=[]'",
+        "Parallel, 3, 2, Apply the manifests.",
+        "Parallel, 1, 1, Apply the manifests.",
+        "OrderedReady, 3, 0, Apply the manifests."
+    })
+    void anUpdateWaitsForPodsThatWouldGoTogether(String policy, int ready, int available, String firstStep) {
+        String manifest = MANIFEST + "  minReadySeconds: 60\n  podManagementPolicy: " + policy + "\n";
+        String stored = manifest.replace("  namespace:", "  uid: 1b\n  namespace:")
+                + "status: {readyReplicas: %d, availableReplicas: %d}\n".formatted(ready, available);
+
+        assertThat(plan(stored, manifest.replace("name: B", "name: C")).steps().get(0))
+                .asString()
+                .contains(firstStep);
+        assertThat(plan(stored, manifest).text()).isEqualTo("nothing changes\n");
     }
 
     @Test

@@ -31,6 +31,7 @@ class KafkaNodesTest {
                     .containsPattern("metadata.version.*FinalizedVersionLevel: 4.4")
                     .containsPattern("share.version.*FinalizedVersionLevel: [1-9]")
                     .containsPattern("kraft.version.*FinalizedVersionLevel: 0");
+            scenario.type(Pages.block("day-90", "availableReplicas"));
             scenario.deleteByForce("kafka-2");
             scenario.drainNodeOf("kafka-1");
             scenario.loseDisk("kafka-0");

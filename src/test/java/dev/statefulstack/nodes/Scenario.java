@@ -223,11 +223,6 @@ public final class Scenario implements AutoCloseable {
 
     /** Goes to other manifests by the steps of {@code plan --live}, word by word. */
     public void update(String what, String yaml) {
-        type("kubectl -n production get statefulsets --no-headers -o custom-columns=:metadata.name,:spec.replicas"
-                + " | while read -r name replicas; do\n"
-                + Pages.block("day-90", "availableReplicas")
-                        .replace("kafka", "$name")
-                        .replace("=3", "=$replicas") + "done");
         follow(what, "--live " + file("manifests.yaml", yaml), "");
     }
 
