@@ -59,10 +59,13 @@ class CassandraBootTest {
                   exec:
                     command: ["/bin/bash", "-c", "nodetool status | grep -E '^UN\\\\s+$(POD_IP)'"]
                 """).documents().get(0);
-        String output = pod.execute("cassandra", Probes.command(container.get("readinessProbe"), container));
-        assertThat(output.lines().filter(line -> line.startsWith("UN ")))
-                .as(output)
-                .hasSize(3);
+        // The last node is ready a moment before gossip has told the first one.
+        Await.success("the probe finds all nodes", Await.LONG, () -> {
+            String output = pod.execute("cassandra", Probes.command(container.get("readinessProbe"), container));
+            return assertThat(output.lines().filter(line -> line.startsWith("UN ")))
+                    .as(output)
+                    .hasSize(3);
+        });
     }
 
     @Test
