@@ -53,6 +53,8 @@ class KafkaNodesTest {
     void aBrokerLeavesAndAllStopAtOnce() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             Client client = start(scenario, "combined-apache-4.4-plaintext");
+            // The page says that it may run again at any time.
+            scenario.type(Pages.block("upgrade", "kafka-features.sh"));
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             // The budget still covers the pod that leaves, whose StatefulSet is gone.
             scenario.expecting("the budget kafka lets no pod go, although");

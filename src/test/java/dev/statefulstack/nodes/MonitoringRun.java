@@ -75,8 +75,10 @@ final class MonitoringRun implements AutoCloseable {
                     .results()
                     .forEach(found -> queries.add(found.group()));
         }
-        scenario.file("scrape.yaml", files.get("scrape.yaml"));
-        scenario.file("rules.yaml", rules);
+        scenario.apply(yaml);
+        scenario.type(
+                Pages.block("monitoring", "get configmap").replace("kafka-prometheus", stack.name() + "-prometheus")
+                        + "mv kafka-scrape.yaml scrape.yaml; mv kafka-rules.yaml rules.yaml");
         scenario.file(
                 "quick.yaml",
                 rules.replace("alert: " + title, "alert: Quick")
@@ -86,7 +88,6 @@ final class MonitoringRun implements AutoCloseable {
                         .replace("< 15 * 60", "< 0"));
         scenario.type(
                 END + "sed \"s|FOLDER|$PWD|\" " + resource("prometheus.yaml", "pod.yaml") + " | kubectl apply -f -");
-        scenario.apply(yaml);
         scenario.type("kubectl -n production rollout status statefulsets,deployments");
         assertThat(scenario.type("statefulstack plan --live manifests.yaml")).isEqualTo("nothing changes\n");
         scenario.eventually("the doctor has no complaint", () -> scenario.type("statefulstack doctor -n production"));

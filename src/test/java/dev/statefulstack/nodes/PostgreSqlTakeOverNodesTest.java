@@ -37,6 +37,8 @@ class PostgreSqlTakeOverNodesTest {
                     .commands();
             scenario.file("manifests.yaml", scenario.type("cat manifests.yaml"));
             scenario.stage("the move from " + release, () -> scenario.type(steps));
+            scenario.type(Pages.block(PAGE, "owner=helm"));
+            scenario.type(Pages.block(PAGE, "collations.sh").replace("shop-postgresql", release.set));
 
             PostgreSqlMembers members = new PostgreSqlMembers(scenario, release.set);
             assertThat(members.primary()).isEqualTo(primary);
