@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.boot.Await;
 import dev.statefulstack.boot.Field;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -209,9 +210,9 @@ public final class ControlPlane {
         return dnsPort;
     }
 
-    /** Runs what a user would type, in this folder, with {@code kubectl}; the first command that fails ends it. */
+    /** Runs what a user would type, in this folder, with {@code kubectl} and {@code statefulstack}; the first command that fails ends it. */
     public Result run(String commands) {
-        return bash(Path.of("").toAbsolutePath(), commands);
+        return bash(Path.of("").toAbsolutePath(), Processes.COMMAND + commands);
     }
 
     private Result bash(Path where, String commands) {

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Breaks small stacks on purpose in a real control plane, and {@code doctor} has to name the cause. */
 class DoctorClusterTest {
-    private static final String DOCTOR = "java -XX:TieredStopAtLevel=1 -cp '" + System.getProperty("java.class.path")
-            + "' dev.statefulstack.Main doctor ";
+    private static final String DOCTOR = "statefulstack doctor ";
 
     private static final Pattern NEXT = Pattern.compile("(?m)^  next:  (.*)$");
 
@@ -210,8 +209,7 @@ class DoctorClusterTest {
         awaitHealth(namespace);
         Matcher blocks = Pattern.compile("(?s)<!-- run by DoctorClusterTest -->\n```sh\n(.*?)```")
                 .matcher(Files.readString(Path.of("src/doc/doctor.md")));
-        StringBuilder commands =
-                new StringBuilder("statefulstack() { shift; " + DOCTOR + "\"$@\"; }\ncd " + folder + "\n");
+        StringBuilder commands = new StringBuilder("cd " + folder + "\n");
         while (blocks.find()) {
             commands.append(blocks.group(1).replace("production", namespace));
         }

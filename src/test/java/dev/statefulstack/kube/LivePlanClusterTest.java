@@ -39,9 +39,7 @@ class LivePlanClusterTest {
     }
 
     private String run(String commands) {
-        return CLUSTER.run("cd '" + folder + "'\nstatefulstack() { java -cp '" + System.getProperty("java.class.path")
-                        + "' dev.statefulstack.Main \"$@\"; }\n" + commands)
-                .success();
+        return CLUSTER.run("cd '" + folder + "'\n" + commands).success();
     }
 
     @Test

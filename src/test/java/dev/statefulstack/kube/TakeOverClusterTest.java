@@ -20,8 +20,7 @@ class TakeOverClusterTest {
     @ValueSource(strings = {"kafka", "zookeeper", "etcd", "cassandra", "elasticsearch", "rabbitmq"})
     void aReleaseMovesAndGoesBackAndMoves(String system, @TempDir Path folder) throws Exception {
         String page = Files.readString(Path.of("src/doc/from-bitnami-" + system + ".md"));
-        String main = "java -cp '" + System.getProperty("java.class.path") + "' dev.statefulstack.Main";
-        Session session = new Session(cluster, folder, "statefulstack() { " + main + " \"$@\"; }\n");
+        Session session = new Session(cluster, folder);
         Path chart = Files.createDirectories(folder.resolve("chart/templates"));
         Path from = Path.of("src/test/charts", system);
         Files.copy(from.resolve("Chart.yaml"), folder.resolve("chart/Chart.yaml"));
@@ -59,9 +58,9 @@ class TakeOverClusterTest {
         assertThat(session.run(volumes)).isEqualTo(before);
     }
 
-    private record Session(ControlPlane cluster, Path folder, String functions) {
+    private record Session(ControlPlane cluster, Path folder) {
         String run(String commands) {
-            ControlPlane.Result result = cluster.run("cd '" + folder + "'\n" + functions + commands);
+            ControlPlane.Result result = cluster.run("cd '" + folder + "'\n" + commands);
             assertThat(result.exitCode())
                     .as("%s\n%s%s", commands, result.out(), result.err())
                     .isZero();

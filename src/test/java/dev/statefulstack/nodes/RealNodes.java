@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.boot.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,10 +23,6 @@ import org.opentest4j.TestAbortedException;
 public final class RealNodes {
     /** A pod may take ten minutes to stop. It only matters where something is wrong. */
     public static final Duration LONG = Duration.ofMinutes(15);
-
-    /** For a shell, up to the name of the class. */
-    static final String JAVA = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xms32m -cp '"
-            + System.getProperty("java.class.path") + "' ";
 
     private static @Nullable RealNodes running;
 
@@ -99,8 +96,7 @@ public final class RealNodes {
 
     /** Runs what a user would type, where {@code kubectl} and {@code statefulstack} work; the first command that fails ends it. */
     public Result run(String commands) {
-        String command = "statefulstack() { " + JAVA + "dev.statefulstack.Main \"$@\"; }\n" + commands;
-        return call("run", "bash", "-e", "-o", "pipefail", "-c", command);
+        return call("run", "bash", "-e", "-o", "pipefail", "-c", Processes.COMMAND + commands);
     }
 
     /** A new folder among the cluster's logs. */

@@ -1,6 +1,7 @@
 package dev.statefulstack.nodes;
 
 import dev.statefulstack.Main;
+import dev.statefulstack.script.Processes;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class Resident {
                 "run",
                 "bash",
                 "-c",
-                "cd \"$0\" && exec " + RealNodes.JAVA + Resident.class.getName(),
+                "cd \"$0\" && exec " + Processes.JAVA + Resident.class.getName(),
                 folder.toString());
         client = new Client(
                 java.redirectError(folder.resolve("commands.log").toFile()).start());

@@ -14,6 +14,16 @@ import java.util.concurrent.TimeUnit;
 public final class Processes {
     public static final String CLASS_PATH = System.getProperty("java.class.path");
 
+    /** A JVM that lives for seconds gains nothing from its second compiler, which takes the other core. */
+    private static final List<String> QUICK = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+    /** For a shell, up to the name of the class. */
+    public static final String JAVA =
+            "java " + String.join(" ", QUICK) + " -XX:-UsePerfData -Xms32m -cp '" + CLASS_PATH + "' ";
+
+    /** A line that gives a shell the command {@code statefulstack}. */
+    public static final String COMMAND = "statefulstack() { " + JAVA + "dev.statefulstack.Main \"$@\"; }\n";
+
     /** The texts are decoded strictly, so texts that are equal were equal bytes. */
     public record Result(int exitCode, String out, String err) {}
 
@@ -24,13 +34,12 @@ public final class Processes {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    /** A JVM that lives for seconds gains nothing from its second compiler, which takes the other core. */
     private static List<String> quick(List<String> command) {
         List<String> quick = new ArrayList<>(command);
         if (command.get(0).equals(tool("java"))) {
-            quick.addAll(1, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+            quick.addAll(1, QUICK);
         } else if (command.get(0).equals(tool("jshell"))) {
-            quick.addAll(1, List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+            quick.addAll(1, QUICK.stream().map("-J"::concat).toList());
         }
         return quick;
     }
