@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.PodReferences;
+import dev.statefulstack.manifest.Secrets;
 import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,9 +73,7 @@ final class TemplateChange {
         });
         for (Document document :
                 added.isEmpty() ? List.<Document>of() : documents.in(set.after().namespace())) {
-            if (document.kind().equals("Secret")) {
-                added.remove(document.name());
-            }
+            added.remove(Secrets.givenBy(document));
         }
         List<String> missing = new ArrayList<>(added.keySet());
         missing.removeAll(known.keySet());

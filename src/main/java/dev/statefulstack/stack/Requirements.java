@@ -3,6 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.Secrets;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.Env;
@@ -113,20 +114,10 @@ final class Requirements {
 
     private void present(Document document) {
         present.add(document.toString());
-        if (isCertificate(document)) {
-            present.add("Secret " + id(document.namespace(), Nodes.text(document.root(), "spec", "secretName")));
+        String secret = Secrets.givenBy(document);
+        if (!secret.isEmpty()) {
+            present.add("Secret " + id(document.namespace(), secret));
         }
-        if (document.kind().equals("ExternalSecret") || document.kind().equals("SealedSecret")) {
-            // External Secrets Operator, ExternalSecretTarget: the name is that of the ExternalSecret where there is
-            // none.
-            String name = Nodes.text(document.root(), "spec", "target", "name");
-            present.add("Secret " + id(document.namespace(), name.isEmpty() ? document.name() : name));
-        }
-    }
-
-    private static boolean isCertificate(Document document) {
-        return document.kind().equals("Certificate")
-                && Nodes.text(document.root(), "apiVersion").startsWith("cert-manager.io/");
     }
 
     /** What an object needs by its kind. */
@@ -141,7 +132,7 @@ final class Requirements {
         if (document.kind().equals("NetworkPolicy")) {
             add(document, Kind.NETWORK_POLICIES, "", "");
         }
-        if (isCertificate(document)) {
+        if (Secrets.isCertificate(document)) {
             String issuer = Nodes.text(document.root(), "spec", "issuerRef", "name");
             if (Nodes.text(document.root(), "spec", "issuerRef", "kind").equals("ClusterIssuer")) {
                 addNamed(document, Kind.CLUSTER_ISSUER, "ClusterIssuer", issuer);

@@ -1,0 +1,28 @@
+package dev.statefulstack.manifest;
+
+/** The objects that give a namespace a Secret. */
+public final class Secrets {
+    private Secrets() {}
+
+    /** The name of the Secret that the object is, or that a controller makes of it; empty for other objects. */
+    public static String givenBy(Document document) {
+        if (isCertificate(document)) {
+            return Nodes.text(document.root(), "spec", "secretName");
+        }
+        return switch (document.kind()) {
+            case "Secret", "SealedSecret" -> document.name();
+            case "ExternalSecret" -> {
+                // Source: External Secrets Operator, ExternalSecretTarget.
+                String target = Nodes.text(document.root(), "spec", "target", "name");
+                yield target.isEmpty() ? document.name() : target;
+            }
+            default -> "";
+        };
+    }
+
+    /** Whether it is a Certificate of cert-manager. */
+    public static boolean isCertificate(Document document) {
+        return document.kind().equals("Certificate")
+                && Nodes.text(document.root(), "apiVersion").startsWith("cert-manager.io/");
+    }
+}
