@@ -390,7 +390,7 @@ data:
             "local all,replication all trust",
             "hostssl replication,postgres standby all scram-sha-256",
             "hostnossl all,replication all all reject",
-            "host orders postgres all reject",
+            "host orders reports all reject",
             "hostssl all all all scram-sha-256"
           ],
           "parameters": {
@@ -547,7 +547,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "7021543f9855a04086ee84ef0b76dc2f235ea90f0295f4c788f0b9472c92ca7d"
+        statefulstack.dev/config-checksum: ffef1fe947f7fc7f801eb622b6b13927924c84727082d3f93f7253d271bbbcef
     spec:
       terminationGracePeriodSeconds: 120
       serviceAccountName: shop

@@ -85,7 +85,8 @@ public final class Patroni {
                 }
             }
         }
-        return Nodes.named(Nodes.maps(container, "env"), "PATRONI_NAME") != null
+        return Nodes.maps(container, "env").stream()
+                        .anyMatch(variable -> Nodes.text(variable, "name").startsWith("PATRONI_"))
                 && Nodes.maps(container, "ports").stream()
                         .anyMatch(port -> Nodes.integer(port, 0, "containerPort") == API_PORT);
     }

@@ -51,6 +51,11 @@ final class PatroniChange {
             "a replica starts with the primary's limit where that is higher, so the rollout alone does not lower it",
             "patroni/patroni patroni/postgresql/config.py effective_configuration");
 
+    private static final Rule TLS = Rule.warning(
+            "patroni-tls-changed",
+            "the servers take connections only with TLS or only without it, so a client that insists on the other way is refused",
+            "PostgreSQL: the pg_hba.conf file, sslmode");
+
     private final StatefulSetPair set;
     private final Versions versions;
     private final Verdicts verdicts;
@@ -105,6 +110,9 @@ final class PatroniChange {
         if (was != null && is != null) {
             databases(Nodes.strings(was, "databases"), Nodes.strings(is, "databases"), now);
             limits(was, is, now);
+            tls(
+                    !Nodes.items(was, "certificate").isEmpty(),
+                    !Nodes.items(is, "certificate").isEmpty());
         }
     }
 
@@ -124,7 +132,14 @@ final class PatroniChange {
         if (was == null || was.major() < 9 || was.major() == is.major()) {
             return true;
         }
-        add(Effect.AT_RISK, SystemSpec.VERSION_REFUSED, "postgresql " + was + " -> " + is, PostgreSql.dump(was, is));
+        add(
+                Effect.AT_RISK,
+                SystemSpec.VERSION_REFUSED,
+                "postgresql " + was + " -> " + is,
+                // After pg_upgrade, Patroni's store and the replicas would still be those of the old cluster.
+                Remedy.fix("keep the version: PostgreSQL " + is + " does not start on the files of " + was
+                        + ". Make a new set with another name and " + is
+                        + ", and load each database into it with pg_dump and pg_restore"));
         return false;
     }
 
@@ -223,6 +238,21 @@ final class PatroniChange {
                                                 "ALTER DATABASE " + quoted(name) + " OWNER TO " + quoted(next)))));
             }
         });
+    }
+
+    private void tls(boolean had, boolean has) {
+        if (had != has) {
+            add(
+                    Effect.IN_PLACE,
+                    TLS,
+                    has
+                            ? "clients without TLS are refused from now on"
+                            : "clients that need TLS are refused from now on",
+                    Remedy.steps()
+                            .before(
+                                    "Give all clients sslmode=prefer, which works before and after the change.",
+                                    List.of()));
+        }
     }
 
     private static String quoted(String name) {

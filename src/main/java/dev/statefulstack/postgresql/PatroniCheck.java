@@ -35,8 +35,9 @@ final class PatroniCheck implements Check {
             "the database is lost when all pods go at once, and Patroni then waits for a leader for ever",
             "patroni/patroni patroni/ha.py bootstrap");
 
+    /** The path {@code /} is another name of {@code /primary}. */
     private static final Pattern ONLY_PRIMARY =
-            Pattern.compile("(^|:8008)/(primary|leader|master|read-write)\\b(?!.*\\|\\|)");
+            Pattern.compile("^/$|(^|:8008)/(primary|leader|master|read-write)\\b(?!.*\\|\\|)");
 
     @Override
     public void check(Inventory all) {

@@ -114,10 +114,6 @@ public final class PostgreSql {
     private static Remedy dump(StatefulSetPair set) {
         Version was = Objects.requireNonNull(SPEC.version(set.before()));
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
-        return dump(was, is);
-    }
-
-    static Remedy dump(Version was, Version is) {
         return was.major() == is.major() && was.major() >= 10
                 ? Remedy.steps()
                 : Remedy.fix("keep the version: PostgreSQL " + is + " does not start on the files of " + was

@@ -40,12 +40,12 @@ final class PostgreSqlChecks extends ChecksBase {
     static final Rule MEMORY = Rule.warning(
             "postgres-memory-short", "the kernel kills a container that needs more than its limit", "statefulstack");
 
+    /** Source: PostgreSQL documentation: preset options, initdb. */
+    private static final String FOUNDING = "server_encoding|lc_(collate|ctype)|wal_segment_size|data_checksums";
+
     private static final String COMPUTED =
             "listen_addresses|port|cluster_name|hot_standby|data_directory|(config|hba)_file|unix_socket_directories"
                     + "|primary_(conninfo|slot_name)|synchronous_standby_names|ssl|ssl_(cert|key)_file";
-
-    private static final String METHODS =
-            "trust|reject|scram-sha-256|md5|password|gss|ident|ldap|radius|cert|pam|oauth";
 
     /** Patroni drops a parameter that the server does not know. Read when the first of a user's own is looked at. */
     private static final class Known {
@@ -63,7 +63,6 @@ final class PostgreSqlChecks extends ChecksBase {
 
     void run() {
         options.given(PostgreSqlStack.CONFIG).forEach(this::parameter);
-        options.given(PostgreSqlStack.HBA).forEach(this::hba);
         databases();
         if (options.find(PostgreSqlStack.NO_LOST_WRITES) != null && settings.replicas() < 3) {
             add(
@@ -117,6 +116,14 @@ final class PostgreSqlChecks extends ChecksBase {
                     key.startsWith("ssl")
                             ? "call .tls(secret)"
                             : key.startsWith("sync") ? "call .noLostWrites()" : "leave it out");
+        } else if (key.matches(FOUNDING)) {
+            add(
+                    ILLEGAL,
+                    line,
+                    key + " is no parameter: initdb fixes it when the cluster is founded",
+                    key.matches("server_encoding|lc_.*")
+                            ? "leave it out. For another encoding or locale, run CREATE DATABASE with TEMPLATE template0 before you add .database(...)"
+                            : "leave it out");
         } else if (value.matches("'[^']*'")) {
             add(ILLEGAL, line, "the quotes would be part of the value", "leave them out");
         } else if (value.matches("[0-9]+[KMGT]i")) {
@@ -164,27 +171,6 @@ final class PostgreSqlChecks extends ChecksBase {
             case "max_worker_processes" -> 2;
             default -> -1;
         };
-    }
-
-    private void hba(Setting<String> line) {
-        String fields = line.get()
-                .replace('\t', ' ')
-                .strip()
-                .replaceAll("\"[^\"\\p{Cc}]*\"", "x")
-                .replaceAll(", +", ",");
-        if (!fields.matches("host(ssl|nossl|gssenc|nogssenc)?( +\\S+){3}( +[0-9a-f.:]+)? +(" + METHODS
-                        + ")( +\\w+=\\S+)*( +#.*)?")
-                || fields.endsWith("\\")) {
-            add(
-                    ILLEGAL,
-                    line,
-                    "it is not one line with host, database, user, address and method",
-                    "write one such as \"host shop shop 10.0.0.0/8 scram-sha-256\"");
-        } else if (fields.matches("(\\S+ +){3}([0-9.]+|[0-9a-f]*:[0-9a-f:]*) +(" + METHODS + ").*")) {
-            add(ILLEGAL, line, "the address has no mask", "add /32 for one address of IPv4, /128 for one of IPv6");
-        } else if (fields.startsWith("hostssl") && options.find(PostgreSqlStack.TLS) == null) {
-            unread(line, "no connection has TLS", "call .tls(secret), or write host");
-        }
     }
 
     private void databases() {

@@ -117,6 +117,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
     protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {
         if (member.isBitnami()) {
             passwords(member, calls);
+            application(member, calls);
         } else {
             ofStack(member, Patroni.file(member.set(), input.beside(member.set(), "ConfigMap")), calls);
         }
@@ -134,6 +135,21 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
                     "a password of postgres: make a Secret, and call .superuserPassword(secret, key) and .replicationPassword(secret, key)");
         } else {
             passwords(superuser, replication == null ? superuser : replication, calls);
+            if (replication == null) {
+                calls.note(
+                        "a password for replication: standby gets that of postgres. Better give it a key of its own");
+            }
+        }
+    }
+
+    /** Only a note: with the option, the stack would undo a password that somebody has changed with ALTER ROLE. */
+    private static void application(Member member, Calls calls) {
+        String user = member.env("POSTGRES_USER");
+        String database = member.env(member.variable("POSTGRES_DB") == null ? "POSTGRES_DATABASE" : "POSTGRES_DB");
+        if (!user.matches("|postgres") && !database.isEmpty()) {
+            calls.note("the database " + database + " and the role " + user
+                    + ": both stay as they are. For clientView() to know them, call .database(\"" + database + "\", \""
+                    + user + "\", secret, key): the role then gets the password of that key");
         }
     }
 

@@ -103,7 +103,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
      * Adds a line to {@code pg_hba.conf}: after those that members need, and before the last one, which lets every role in
      * with its password.
      *
-     * @param line such as {@code host all postgres all reject}
+     * @param line such as {@code host all reports all reject}
      */
     public PostgreSqlStack hba(String line) {
         return put(HBA, line, line);
@@ -219,7 +219,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(PostgreSqlChecks.class, SettingRules.class));
+        rules.addAll(Rule.in(PostgreSqlChecks.class, HbaChecks.class, SettingRules.class));
         return rules;
     }
 
@@ -227,6 +227,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     protected void check(Settings settings, Report report) {
         super.check(settings, report);
         new PostgreSqlChecks(settings, report).run();
+        new HbaChecks(settings, report).run();
     }
 
     @Override

@@ -82,6 +82,7 @@ class PostgreSqlNodesTest {
         });
         String odd = "O'Neil \"x\"; $y";
         PostgreSqlStack stack = plain.tls("shop-tls")
+                .hba("host all postgres 10.244.0.0/16 scram-sha-256")
                 .hba("host template1 all all reject")
                 .database("orders", odd, "orders-db", "password");
         try (Scenario scenario = new Scenario(SYSTEM)) {

@@ -53,6 +53,7 @@ class PatroniTest {
         patroni-grace-short | Seconds: 30 | Seconds: 10
         patroni-readiness-primary | /readiness | /primary
         patroni-readiness-primary | /readiness | /leader
+        patroni-readiness-primary | /readiness | /
         patroni-readiness-primary | httpGet: {port: 8008, path: /readiness} | exec: {command: [curl, -f, "localhost:8008/master"]}
         patroni-config-service-missing | db-config | other
         patroni-data-not-kept | data, mountPath | scratch, mountPath
@@ -61,6 +62,16 @@ class PatroniTest {
         assertThat(found(RIGHT)).isEmpty();
         assertThat(found(RIGHT.replace(right, wrong))).containsExactly(rule);
         assertThat(found(RIGHT.replace(right, wrong).replace("[patroni,", "[cat,")))
+                .isEmpty();
+    }
+
+    @Test
+    void itsVariablesAndItsPortShowPatroniInAnImageThatStartsItItself() {
+        String wrong = RIGHT.replace("/readiness", "/primary");
+        String command = "command: [patroni, /etc/patroni.yml]";
+        assertThat(found(wrong.replace(command, "ports: [{containerPort: 8008}]")))
+                .containsExactly("patroni-readiness-primary");
+        assertThat(found(wrong.replace(command, "ports: [{containerPort: 9187}]")))
                 .isEmpty();
     }
 

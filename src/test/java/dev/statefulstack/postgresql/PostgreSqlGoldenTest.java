@@ -28,7 +28,7 @@ public class PostgreSqlGoldenTest implements Golden.Cases {
                         .database("orders", "orders", "orders-db", "password")
                         .config("max_connections", "200")
                         .config("log_min_duration_statement", "500ms")
-                        .hba("host orders postgres all reject")
+                        .hba("host orders reports all reject")
                         .noLostWrites()
                         .tls("shop-tls")
                         .certificateFrom(Issuer.named("company-ca")));

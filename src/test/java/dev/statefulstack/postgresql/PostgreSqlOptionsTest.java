@@ -37,6 +37,13 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.hba("host all all all md5\nhost all all all trust"), "one line"),
                 Arguments.of(SHOP.hba("host all all 10.0.0.1 md5"), "no mask"),
                 Arguments.of(SHOP.hba("hostssl all all all md5"), "no effect"),
+                Arguments.of(SHOP.hba("host all all all md5 # the next line \\"), "one line"),
+                Arguments.of(SHOP.hba("host all all 10.0.0.0/8 scram-sha256"), "'scram-sha256' is no method"),
+                Arguments.of(SHOP.hba("local all all peer"), "inside the pod"),
+                Arguments.of(SHOP.hba("host orders postgres all reject"), "own tools"),
+                Arguments.of(SHOP.hba("host a a all md5").hba("host all all 0.0.0.0/0 reject"), "own tools"),
+                Arguments.of(SHOP.config("lc_collate", "de_DE.UTF-8"), "TEMPLATE template0"),
+                Arguments.of(SHOP.config("wal_segment_size", "64MB"), "initdb fixes it"),
                 Arguments.of(SHOP.database("", "a", "s", "k"), "empty"),
                 Arguments.of(SHOP.database("a", "standby", "s", "k"), "own use"),
                 Arguments.of(SHOP.database("a", "a", "Pa$$word", "k"), "name of a Secret"),
@@ -58,8 +65,11 @@ class PostgreSqlOptionsTest {
         assertThat(SHOP.replicas(2)
                         .image("example.com/patroni:18.99")
                         .config("pg_stat_statements.max", "100")
+                        .hba("host all reports all reject")
+                        .hba("host all all 192.168.0.0/16 reject")
                         .hba("host all all 10.0.0.0 255.0.0.0 md5")
                         .hba("host \"a b\",c all ::1/128 ldap ldapserver=ldap ldapprefix=\"cn= \" # office")
+                        .hba("host all all all reject")
                         .findings())
                 .isEmpty();
     }

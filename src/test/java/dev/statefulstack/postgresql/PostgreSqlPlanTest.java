@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgreSqlPlanTest {
     private static final PostgreSqlStack SHOP = StatefulStack.postgresql("shop").namespace("production");
@@ -42,7 +43,8 @@ class PostgreSqlPlanTest {
     @Test
     void onlyAnotherMajorVersionIsRefused() throws IOException {
         assertThat(plan(SHOP.image("example.com/patroni:17.9").yaml(), SHOP.yaml()))
-                .contains("members-version-refused", "pg_dumpall");
+                .contains("members-version-refused", "pg_restore")
+                .doesNotContain("pg_upgrade");
         assertThat(plan(SHOP.image("example.com/patroni:18.1").yaml(), SHOP.yaml()))
                 .doesNotContain("members-version-refused");
     }
@@ -63,6 +65,42 @@ class PostgreSqlPlanTest {
         String more = SHOP.config("max_connections", "200").yaml();
         assertThat(plan(more, SHOP.yaml())).contains("patronictl restart");
         assertThat(plan(SHOP.yaml(), more)).doesNotContain("patronictl restart");
+    }
+
+    @Test
+    void clientsAreToldOfTls() throws IOException {
+        String tls = SHOP.tls("shop-tls").yaml();
+        assertThat(plan(SHOP.yaml(), tls))
+                .containsSubsequence("clients without TLS are refused", "sslmode=prefer", "kubectl apply");
+        assertThat(plan(tls, SHOP.yaml())).contains("clients that need TLS are refused");
+        assertThat(plan(tls, SHOP.tls("other").yaml())).doesNotContain("patroni-tls-changed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: a, namespace: production}, spec: {secretName: shop-tls}",
+                "apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: a, namespace: production}, spec: {target: {name: shop-tls}}",
+                "apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: shop-tls, namespace: production}"
+            })
+    void nobodyHasToCreateASecretThatAnObjectMakes(String maker) throws IOException {
+        String tls = SHOP.tls("shop-tls").yaml();
+        assertThat(plan(SHOP.yaml(), tls)).contains("get secret shop-tls");
+        assertThat(plan(SHOP.yaml(), tls + "---\n{" + maker + "}\n"))
+                .contains("kubectl apply")
+                .doesNotContain("get secret");
+    }
+
+    @Test
+    void theImportNamesTheUserOfTheApplication() throws IOException {
+        String release = ChartRelease.STANDALONE.yaml().replace("        env:\n", """
+                        env:
+                        - {name: POSTGRES_USER, value: app}
+                        - {name: POSTGRES_DATABASE, value: orders}
+                        - {name: POSTGRES_POSTGRES_PASSWORD_FILE, value: /opt/bitnami/postgresql/secrets/admin}
+                """);
+        assertThat(run("import", file("release.yaml", release)))
+                .contains(".database(\"orders\", \"app\", ", "standby gets that of postgres");
     }
 
     @Test
