@@ -94,5 +94,14 @@ hostnameOverride: node-0
 conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeout: 0s}
 END
 server proxy cluster proxy --config=etc/proxy.yaml
+# A pod that reaches itself through a Service has to see another sender. kube-proxy does that only for the pods of its own node.
+nft -f - <<END
+table ip hairpin {
+  chain out {
+    type nat hook postrouting priority srcnat + 1
+    ip saddr . ip daddr { $(for pod in 10.244.{0..2}.{2..254}; do echo "$pod . $pod"; done | paste -sd,) } masquerade
+  }
+}
+END
 touch ready
 wait
