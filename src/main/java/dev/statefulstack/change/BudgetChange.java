@@ -108,7 +108,7 @@ final class BudgetChange {
                     Effect.AT_RISK,
                     MAJORITY,
                     pair.spot("spec"),
-                    "of " + now.pods() + "voting members, only " + now.healthy() + " have to be there",
+                    "of " + now.pods() + " voting members, only " + now.healthy() + " have to be there",
                     "write maxUnavailable: 1");
         }
     }
@@ -145,8 +145,9 @@ final class BudgetChange {
             return healthy >= pods;
         }
 
+        /** Two voters are a majority only together, but a budget that keeps both would block all drains. */
         boolean allowsLoss() {
-            return vote && healthy < pods / 2 + 1;
+            return vote && healthy < Math.min(pods / 2 + 1, pods - 1);
         }
     }
 }
