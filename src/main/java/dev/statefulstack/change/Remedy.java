@@ -62,6 +62,9 @@ public final class Remedy {
      */
     public Remedy stopFirst(StatefulSetPair set) {
         Workload old = set.before();
+        if (losesVolumes(old, "whenScaled")) {
+            keepVolumes(old, "whenScaled", "has no pods");
+        }
         notes.add("All pods of " + old.document() + " stop before, and start with the new settings.");
         stop.add(Kubectl.call(old.document(), "scale", "statefulset/" + old.name(), "--replicas=0"));
         stop.add(Kubectl.gone(old, Kubectl.pods(old)));
@@ -82,15 +85,23 @@ public final class Remedy {
 
     /** Whether Kubernetes deletes the volumes together with the set. */
     static boolean losesVolumes(Workload set) {
-        return Nodes.text(set.document().root(), "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
+        return losesVolumes(set, "whenDeleted");
+    }
+
+    static boolean losesVolumes(Workload set, String when) {
+        return Nodes.text(set.document().root(), "spec", "persistentVolumeClaimRetentionPolicy", when)
                 .equals("Delete");
     }
 
     /** Keeps the volumes of a set that is deleted. */
     Remedy keepVolumes(Workload set) {
-        String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenDeleted\":\"Retain\"}}}";
+        return keepVolumes(set, "whenDeleted", "is deleted");
+    }
+
+    private Remedy keepVolumes(Workload set, String when, String inWords) {
+        String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"" + when + "\":\"Retain\"}}}";
         return before(
-                "Keep the volumes when the set is deleted.",
+                "Keep the volumes when the set " + inWords + ".",
                 List.of(Kubectl.call(set.document(), "patch", "statefulset", set.name(), "-p", patch)));
     }
 

@@ -57,8 +57,7 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
 
     /** Whether Kubernetes deletes the volumes of the members that scaling down removes. */
     boolean isClaimDeleted() {
-        return Nodes.text(after.document().root(), "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
-                .equals("Delete");
+        return Remedy.losesVolumes(after, "whenScaled");
     }
 
     /** A variable of a server that the set runs, or where it would stand. */
