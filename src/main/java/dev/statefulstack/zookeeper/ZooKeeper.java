@@ -9,14 +9,19 @@ import dev.statefulstack.manifest.Server;
 import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.system.Probes;
 import dev.statefulstack.system.SystemRule;
 import dev.statefulstack.system.SystemSpec;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** What is true of ZooKeeper's servers, with the official image. */
 public final class ZooKeeper {
     private static final String LOG = "ZOO_DATA_LOG_DIR";
     private static final String EXTRA = "ZOO_CFG_EXTRA";
+
+    /** A probe that passes only in a majority. */
+    private static final Pattern HAS_LEADER = Pattern.compile("Mode|zkServer\\.sh status");
 
     public static final SystemSpec SPEC = SystemSpec.of("zookeeper")
             // ZooKeeper 3.9.4, tried: 1 -> 3 lost all data, 1 -> 2 -> 3 kept it.
@@ -97,6 +102,15 @@ public final class ZooKeeper {
                             : ", and as many servers in ZOO_SERVERS")
                     + "; the next number when all pods are ready. Otherwise, servers without the data can be a majority, and all is"
                     + " lost");
+        }
+        if (is > was && is % 2 == 0 && set.after().isParallel() && Probes.asks(now, Probes.READINESS, HAS_LEADER)) {
+            // ZooKeeper 3.9.7, tried: two of three went on with the old list, and the other two never joined them.
+            return Remedy.steps()
+                    .before(
+                            "Expect a pause. " + is + " servers need a larger majority than " + was
+                                    + ", so in a rolling update those with the new list can wait for ever.",
+                            List.of())
+                    .stopFirst(set);
         }
         return Remedy.steps();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
+import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,6 +56,28 @@ class ProcedureClusterTest {
         assertThat(cluster.run(pods).success().split(" ")).hasSize(3).doesNotContain(before.split(" "));
         // Nothing is left to do.
         cluster.run("kubectl apply -f " + now).success();
+        assertThat(cluster.run("kubectl diff -f " + now).success()).isEmpty();
+    }
+
+    @Test
+    void aSetThatStopsFirstKeepsVolumesThatScalingWouldDelete(@TempDir Path folder) throws Exception {
+        ZooKeeperStack three = StatefulStack.zookeeper("zookeeper").namespace("stopping");
+        UnaryOperator<String> deleting = yaml -> yaml.replace("whenScaled: Retain", "whenScaled: Delete");
+        Path old = Files.writeString(folder.resolve("old.yaml"), deleting.apply(three.yaml()));
+        Path now = Files.writeString(
+                folder.resolve("now.yaml"), deleting.apply(three.replicas(4).yaml()));
+        assertThat(old).content().contains("whenScaled: Delete");
+        cluster.run("kubectl create namespace stopping; kubectl apply -f " + old)
+                .success();
+        cluster.run("kubectl -n stopping rollout status statefulset/zookeeper").success();
+        String claims = "kubectl -n stopping get pvc -o jsonpath='{.items[*].metadata.uid}'";
+        String before = cluster.run(claims).success();
+
+        Procedure procedure = Procedure.of(old, now);
+        assertThat(procedure.commands()).contains("--replicas=0");
+        cluster.run(procedure.commands()).success();
+
+        assertThat(cluster.run(claims).success().split(" ")).hasSize(4).contains(before.split(" "));
         assertThat(cluster.run("kubectl diff -f " + now).success()).isEmpty();
     }
 

@@ -40,8 +40,28 @@ class ZooKeeperNodesTest {
         }
     }
 
+    @Test
+    @Tag("release")
+    void oneServerBecomesThree() throws IOException {
+        try (Scenario scenario = new Scenario("zookeeper")) {
+            Client client = start(scenario, THREE.replicas(1).yaml());
+            scenario.afterEachStage(() -> followers(client, 1));
+            scenario.update(
+                    "a second server",
+                    THREE.replicas(2)
+                            .allow("quorum-too-small", "on the way to three")
+                            .yaml());
+            scenario.afterEachStage(() -> followers(client, 2));
+            scenario.update("a third server", THREE.yaml());
+        }
+    }
+
     private static Client start(Scenario scenario) throws IOException {
-        scenario.start(Golden.read("zookeeper", "three-servers"));
+        return start(scenario, Golden.read("zookeeper", "three-servers"));
+    }
+
+    private static Client start(Scenario scenario, String yaml) throws IOException {
+        scenario.start(yaml);
         Client writer = scenario.client("zookeeper");
         scenario.keepWriting(
                 number -> writer.ask("put", SERVICE, "/" + number), () -> writer.ask("children", SERVICE, "/"));

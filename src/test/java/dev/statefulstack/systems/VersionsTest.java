@@ -9,6 +9,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.stack.AnyStack;
+import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -99,6 +100,19 @@ class VersionsTest {
         assertThat(steps(change)).contains("one server at a time: " + instead);
         assertThat(plan("zookeeper:3.9.4", 2, "zookeeper:3.9.4", 3).isApplicable())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2, true", "2, 3, false", "3, 4, true", "4, 5, false", "5, 6, true", "5, 4, false", "4, 3, false"})
+    void zooKeeperStopsFirstWhereItsMajorityGrows(int from, int to, boolean stops) {
+        ZooKeeperStack stack = StatefulStack.zookeeper("a").allow("quorum-too-small", "on the way");
+        Change change = Changes.between(
+                Snapshot.ofText("old", stack.replicas(from).yaml()),
+                Snapshot.ofText("new", stack.replicas(to).yaml()));
+
+        assertThat(change.text().contains("statefulset/a --replicas=0"))
+                .as(change.text())
+                .isEqualTo(stops);
     }
 
     @Test
