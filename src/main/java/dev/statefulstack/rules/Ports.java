@@ -137,7 +137,7 @@ final class Ports implements Check {
                         PortRules.GRAMMAR);
             }
             String protocol = Nodes.text(port, "protocol");
-            if (!seen.add(number + "/" + (protocol.isEmpty() ? "TCP" : protocol))) {
+            if (number >= 0 && !seen.add(number + "/" + (protocol.isEmpty() ? "TCP" : protocol))) {
                 document.report(
                         PortRules.DUPLICATE, port, path, "the port " + number + " appears twice", "change one of them");
             }
