@@ -32,7 +32,9 @@ final class YamlRules {
             "kubectl silently uses the last one, and strict parsers refuse the file",
             "sigs.k8s.io/yaml goyaml.v2/decode.go");
     private static final Rule SEPARATOR = Rule.fatal(
-            "yaml-bad-separator", "kubectl refuses the whole file", "apimachinery pkg/util/yaml/decoder.go YAMLReader");
+            "yaml-bad-separator",
+            "kubectl refuses the whole file, or leaves objects out without a word",
+            "apimachinery pkg/util/yaml/decoder.go YAMLReader");
     private static final Rule TEMPLATE = Rule.fatal(
             "yaml-template",
             "the result of the template is not known, so the file was not checked",

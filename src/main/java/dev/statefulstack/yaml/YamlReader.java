@@ -101,6 +101,14 @@ public final class YamlReader {
 
     private YamlText read() {
         int start = text.startsWith("\uFEFF") ? 1 : 0;
+        int hidden = text.indexOf("\r" + SEPARATOR);
+        if (hidden >= 0) {
+            add(new YamlProblem(
+                    YamlProblem.Kind.SEPARATOR,
+                    new Chunk(file, text, 1).positionOf(hidden + 1),
+                    "the line before --- ends with a carriage return alone, so the next document is not read",
+                    "save the file with the line ends of Unix (LF)"));
+        }
         int line = 1;
         int chunkLine = 1;
         boolean more = true;

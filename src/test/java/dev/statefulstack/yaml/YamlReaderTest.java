@@ -206,6 +206,16 @@ class YamlReaderTest {
     }
 
     @Test
+    void documentsThatKubectlDoesNotSeeBehindCarriageReturnsAreAProblem() {
+        assertThat(read("a: 1\r---\rb: 2\r").problems())
+                .singleElement()
+                .asString()
+                .contains("carriage return alone");
+        assertThat(read("a: 1\r\n---\r\nb: 2\r\n").problems()).isEmpty();
+        assertThat(read("a: 1\rb: 2\r").problems()).isEmpty();
+    }
+
+    @Test
     void whatFollowsAnEndMarkIsIgnored() {
         YamlText read = read("a: 1\n...\nno: yaml: here\n---\nb: 2\n");
         assertThat(read.documents()).hasSize(2);
