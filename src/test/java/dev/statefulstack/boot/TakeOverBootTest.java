@@ -31,6 +31,7 @@ class TakeOverBootTest {
         String stack = StatefulStack.zookeeper("zookeeper")
                 .namespace(NAMESPACE)
                 .takesOver(BitnamiRelease.named("zookeeper"))
+                .image("zookeeper:3.9.7")
                 .memory("512Mi")
                 .env("ZK_SERVER_HEAP", "128")
                 .yaml();
@@ -49,6 +50,7 @@ class TakeOverBootTest {
         String stack = StatefulStack.etcd("etcd")
                 .namespace(NAMESPACE)
                 .takesOver(BitnamiRelease.named("etcd"))
+                .image("quay.io/coreos/etcd:v3.6.17")
                 .yaml();
         moves(
                 "etcd",
