@@ -78,12 +78,11 @@ echo "nameserver 10.200.0.53" >etc/resolv.conf
 . "$here/control.sh"
 for node in 0 1 2; do
   . "$here/node.sh"
-done
-
-# Else the first pods are not spread over all nodes. kube-proxy ends when its node gets an address, so it comes last.
-for node in 0 1 2; do
+  # One after the other: all kubelets take the same socket for device plugins, and one ends if another does so at the same moment.
   until kubectl wait --for=condition=Ready --timeout=60s "node/node-$node" >/dev/null 2>&1; do sleep 1; done
 done
+
+# kube-proxy ends when its node gets an address, so it comes last.
 cat >etc/proxy.yaml <<END
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
