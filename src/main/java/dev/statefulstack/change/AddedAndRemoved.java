@@ -174,7 +174,7 @@ final class AddedAndRemoved {
                 "the set was removed from the manifests; its " + set.replicas() + " pods keep running"
                         + (claims(set).isEmpty() ? "" : ", and its claims stay after it: " + claims(set)),
                 delete);
-        if (Remedy.losesVolumes(set)) {
+        if (set.losesVolumesWhenDeleted()) {
             verdicts.add(
                     Effect.AT_RISK,
                     VOLUMES_LOST,

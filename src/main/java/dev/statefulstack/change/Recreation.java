@@ -38,7 +38,7 @@ final class Recreation {
                 ? Remedy.fix(
                         "keep the Service " + before.serviceName() + " until no list names a pod under it any more")
                 : Remedy.steps();
-        if (Remedy.losesVolumes(before)) {
+        if (before.losesVolumesWhenDeleted()) {
             remedy.keepVolumes(before);
         }
         grow(remedy);

@@ -1,7 +1,6 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.manifest.Document;
-import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -62,7 +61,7 @@ public final class Remedy {
      */
     public Remedy stopFirst(StatefulSetPair set) {
         Workload old = set.before();
-        if (losesVolumes(old, "whenScaled")) {
+        if (old.losesVolumesWhenScaled()) {
             keepVolumes(old, "whenScaled", "has no pods");
         }
         notes.add("All pods of " + old.document() + " stop before, and start with the new settings.");
@@ -81,16 +80,6 @@ public final class Remedy {
     public Remedy after(String title, List<String> commands) {
         after.add(new Step(title, commands));
         return this;
-    }
-
-    /** Whether Kubernetes deletes the volumes together with the set. */
-    static boolean losesVolumes(Workload set) {
-        return losesVolumes(set, "whenDeleted");
-    }
-
-    static boolean losesVolumes(Workload set, String when) {
-        return Nodes.text(set.document().root(), "spec", "persistentVolumeClaimRetentionPolicy", when)
-                .equals("Delete");
     }
 
     /** Keeps the volumes of a set that is deleted. */

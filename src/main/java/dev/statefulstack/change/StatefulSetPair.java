@@ -57,7 +57,7 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
 
     /** Whether Kubernetes deletes the volumes of the members that scaling down removes. */
     boolean isClaimDeleted() {
-        return Remedy.losesVolumes(after, "whenScaled");
+        return after.losesVolumesWhenScaled();
     }
 
     /** A variable of a server that the set runs, or where it would stand. */

@@ -141,6 +141,21 @@ public record Workload(Document document, MapNode template) {
         return false;
     }
 
+    /** Whether Kubernetes deletes the volumes together with the set. */
+    public boolean losesVolumesWhenDeleted() {
+        return deletesClaims("whenDeleted");
+    }
+
+    /** Whether Kubernetes deletes the volumes of the pods that go when the set gets smaller. */
+    public boolean losesVolumesWhenScaled() {
+        return deletesClaims("whenScaled");
+    }
+
+    private boolean deletesClaims(String when) {
+        return Nodes.text(document.root(), "spec", "persistentVolumeClaimRetentionPolicy", when)
+                .equals("Delete");
+    }
+
     public String serviceName() {
         return Nodes.text(document.root(), "spec", "serviceName");
     }

@@ -38,8 +38,7 @@ final class ClaimRules implements Check {
                 continue;
             }
             Document document = set.document();
-            if (Nodes.text(document.root(), "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
-                    .equals("Delete")) {
+            if (set.losesVolumesWhenScaled()) {
                 document.report(
                         DELETED,
                         "spec.persistentVolumeClaimRetentionPolicy.whenScaled",
