@@ -39,7 +39,7 @@ while read -r file; do
   done
   # What all share: the network, the kubelet, the build of the servers.
   [ -n "$found" ] || [[ $file == golden/* || $file == templates/* ]] || all "$file has changed"
-done < <(git diff --name-only "$base" HEAD -- golden templates src/boot src/nodes 'src/kube/cluster*' \
+done < <(git diff --name-only "$base" HEAD -- golden templates src/boot src/nodes src/kube/{cluster,go.mod,programs.sh} \
   src/test/java/dev/statefulstack/{boot,nodes} src/test/resources/monitoring src/test/charts/kafka ':!golden/released')
 
 commit=$(git rev-parse --short=7 HEAD)

@@ -1,28 +1,24 @@
 #!/usr/bin/env bash
 # The programs of Kubernetes' own code that the tests ask. Needs Go and its module proxy.
 #
-#   programs.sh build PROGRAM...   builds what is not built yet
+#   programs.sh build PROGRAM...   builds what is not built yet, or waits for the process that does
 #   programs.sh path PROGRAM       where it is or would be
-#   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes
+#   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes. FILE is go or oldest
 #
 # PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, kubectl, helm, or state-metrics. They lie in the user's cache, so that every
 # checkout with the same sources finds them.
 set -euo pipefail
 cd "$(dirname "$0")"
 
+folder=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/kube
+
 path() {
-  local folder=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/kube
   echo "$folder/$1-$(find "$(modules "$1")".{mod,sum} "${1%-oldest}"/*.go -exec cat {} + 2>/dev/null | sha256sum | cut -c1-16)"
 }
 
+# One list of modules for all that can share it. One library in another version, and Go compiles all of Kubernetes' client again.
 modules() {
-  case $1 in
-    check-oldest) echo oldest ;;
-    # Keep the versions of their libraries the same: then these are compiled once.
-    helm | cluster | state-metrics) echo "$1" ;;
-    kubectl) echo cluster ;;
-    *) echo go ;;
-  esac
+  if [ "$1" = check-oldest ]; then echo oldest; else echo go; fi
 }
 
 package() {
@@ -35,40 +31,50 @@ package() {
   esac
 }
 
-build() {
+build() (
   local program=$1 binary version
   binary=$(path "$program")
   if [ -x "$binary" ]; then return; fi
-  version=$(sed -n 's/^require k8s.io\/kubernetes //p; s/^\tk8s.io\/kubernetes //p; s/^\thelm.sh\/helm\/v3 //p; s/^\tk8s.io\/kube-state-metrics\/v2 //p' "$(modules "$program").mod")
+  mkdir -p "$folder"
+  # Two builds at once would both compile what they share. macOS has no flock.
+  if command -v flock >/dev/null; then
+    exec 9>"$folder/lock"
+    flock 9
+    if [ -x "$binary" ]; then return; fi
+  fi
+  version=$(grep -oE 'k8s.io/kubernetes v[0-9.]+' "$(modules "$program").mod" | cut -d' ' -f2)
   echo "building $program from its sources; the first time takes some minutes" >&2
-  mkdir -p "$(dirname "$binary")"
   # Without inlining and debug information, the compiler needs a third less time, and that is most of what a test run pays.
   # It uses all processors for minutes, so it lets everything else go first.
   # It saves another fifth with one thread for each package, and without collecting garbage.
-  GOGC=off GOMEMLIMIT=1536MiB nice go build -modfile "$(modules "$program").mod" -buildvcs=false -trimpath -o "$binary.$$" "-gcflags=all=-l -dwarf=false -c=1" \
-    -ldflags "-s -w -X k8s.io/component-base/version.gitVersion=$version" "$(package "$program")"
+  CGO_ENABLED=0 GOGC=off GOMEMLIMIT=1536MiB nice go build -modfile "$(modules "$program").mod" -buildvcs=false -trimpath -o "$binary.$$" \
+    "-gcflags=all=-l -dwarf=false -c=1" -ldflags "-s -w -X k8s.io/component-base/version.gitVersion=$version" "$(package "$program")"
   # Other checkouts may still use theirs.
-  find "$(dirname "$binary")" -name "$program-????????????????" -mtime +7 -delete
+  find "$folder" -name "$program-????????????????" -mtime +7 -delete
   mv "$binary.$$" "$binary"
-}
+)
 
 # The published Kubernetes requires its own libraries as v0.0.0; their real version has the same minor and patch.
 pin() {
-  local version=$1 file=$2 mod library
+  local version=$1 file=$2 mod library others
+  # These have versions of their own, and keep them.
+  others=$(grep -oE '(github.com/coredns/coredns|helm.sh/helm/v3|k8s.io/kube-state-metrics/v2) v[0-9.]+' "$file.mod" | sed 's/^/require /' || true)
   mod=$(cd / && go mod download -json "k8s.io/kubernetes@v$version" | sed -n 's/.*"GoMod": "\(.*\)".*/\1/p')
   {
     printf 'module statefulstack.dev/kube\n\n'
     grep '^go ' "$mod"
-    printf '\nrequire k8s.io/kubernetes v%s\n\nreplace (\n' "$version"
-    for library in $(sed -n 's/^\t\(k8s.io\/[a-z-]*\) v0\.0\.0$/\1/p' "$mod" | sort) k8s.io/sample-cli-plugin k8s.io/sample-controller; do
+    printf '\nrequire k8s.io/kubernetes v%s\n%s\n\nreplace (\n' "$version" "$others"
+    for library in $(sed -n 's/^\t\(k8s.io\/[a-z-]*\) v0\.0\.0$/\1/p' "$mod" | sort) k8s.io/sample-cli-plugin; do
       printf '\t%s => %s v0.%s\n' "$library" "$library" "${version#1.}"
     done
     printf ')\n'
   } > "$file.mod"
   rm -f "$file.sum"
-  local package=check
-  if [ "$file" = cluster ]; then package=cluster; fi
-  go build -mod=mod -modfile "$file.mod" -buildvcs=false -trimpath -o /dev/null "./$package" # fills in the rest
+  local program packages=()
+  for program in check check-oldest cluster kubectl helm state-metrics; do
+    if [ "$(modules "$program")" = "$file" ]; then packages+=("$(package "$program")"); fi
+  done
+  go list -mod=mod -modfile "$file.mod" -buildvcs=false -deps "${packages[@]}" >/dev/null # fills in the rest
 }
 
 command=$1
