@@ -11,7 +11,7 @@ echo admin,admin,admin,system:masters >tokens.csv
 cat >kubeconfig <<END
 apiVersion: v1
 kind: Config
-clusters: [{name: cluster, cluster: {server: "https://$api:6443", certificate-authority: "$folder/ca.crt"}}]
+clusters: [{name: cluster, cluster: {server: "https://$api:6443", certificate-authority: "$folder/ca.crt", disable-compression: true}}]
 users: [{name: admin, user: {token: admin}}]
 contexts: [{name: cluster, context: {cluster: cluster, user: admin}}]
 current-context: cluster
@@ -24,8 +24,8 @@ server apiserver cluster apiserver --etcd-servers=http://127.0.0.1:2379 --advert
   --tls-cert-file=apiserver.crt --tls-private-key-file=apiserver.key --token-auth-file=tokens.csv --authorization-mode=RBAC --allow-privileged \
   --service-account-key-file=accounts.key --service-account-signing-key-file=accounts.key \
   --service-account-issuer=https://kubernetes.default.svc --service-cluster-ip-range=10.96.0.0/16 \
-  --kubelet-preferred-address-types=InternalIP
-until kubectl get --raw=/readyz >/dev/null 2>&1; do sleep 1; done
+  --kubelet-preferred-address-types=InternalIP --enable-priority-and-fairness=false
+wait_until kubectl get --raw=/readyz
 server controllers cluster controllers --kubeconfig=kubeconfig --leader-elect=false --use-service-account-credentials=false \
   --service-account-private-key-file=accounts.key --root-ca-file=ca.crt --flex-volume-plugin-dir="$folder/plugins" \
   --kube-api-qps=200 --kube-api-burst=400

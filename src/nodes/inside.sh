@@ -57,11 +57,24 @@ for plugins in "$packages/usr/lib/cni" /usr/lib/cni /opt/cni/bin; do [ ! -x "$pl
 # standard input, so it never ends.
 mkfifo open
 exec 9<>open
+declare -A started
 server() {
   local name=$1
   shift
   # With one thread, Go spends no time on looking for work.
   GOGC=400 GOMAXPROCS=1 setsid "$@" >>"logs/$name.log" 2>&1 <&9 &
+  started[$name]=$!
+}
+
+# wait_until COMMAND...: until it succeeds. If a server has ended, that will never be.
+wait_until() {
+  local name
+  until "$@" >/dev/null 2>&1; do
+    for name in "${!started[@]}"; do
+      kill -0 "${started[$name]}" 2>/dev/null || { echo "$name has ended:"; tail -n 20 "logs/$name.log"; exit 1; }
+    done
+    sleep 1
+  done
 }
 
 # The kubelet wants these values of the kernel, which are the whole machine's: it sees them, and nothing is changed.
@@ -79,7 +92,7 @@ echo "nameserver 10.200.0.53" >etc/resolv.conf
 for node in 0 1 2; do
   . "$here/node.sh"
   # One after the other: all kubelets take the same socket for device plugins, and one ends if another does so at the same moment.
-  until kubectl wait --for=condition=Ready --timeout=60s "node/node-$node" >/dev/null 2>&1; do sleep 1; done
+  wait_until kubectl wait --for=condition=Ready --timeout=20s "node/node-$node"
 done
 
 # kube-proxy ends when its node gets an address, so it comes last.
