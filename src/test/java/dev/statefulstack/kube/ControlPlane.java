@@ -83,7 +83,9 @@ public final class ControlPlane {
         write("kubeconfig", """
                 apiVersion: v1
                 kind: Config
-                clusters: [{name: tests, cluster: {server: "https://127.0.0.1:%d", insecure-skip-tls-verify: true}}]
+                clusters:
+                  - name: tests
+                    cluster: {server: "https://127.0.0.1:%d", insecure-skip-tls-verify: true, disable-compression: true}
                 users: [{name: admin, user: {token: admin}}]
                 contexts: [{name: tests, context: {cluster: tests, user: admin}}]
                 current-context: tests
@@ -128,6 +130,7 @@ public final class ControlPlane {
                 "--service-account-signing-key-file=accounts.key",
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-cluster-ip-range=10.96.0.0/12,fd00:96::/112",
+                "--enable-priority-and-fairness=false",
                 "--endpoint-reconciler-type=none");
         Await.until(
                 "the API server is ready",
@@ -182,8 +185,9 @@ public final class ControlPlane {
         environment.put("KUBECONFIG", folder.resolve("kubeconfig").toString());
         environment.put("KUBECACHEDIR", folder.resolve("cache").toString());
         environment.put("KUBERC", "off");
-        // Go collects less garbage: the processor is short, and memory is not.
+        // The processor is short, and memory is not: Go collects less garbage, and no second thread looks for work.
         environment.put("GOGC", "400");
+        environment.put("GOMAXPROCS", "1");
         environment.merge("PATH", folder.resolve("bin").toString(), (path, bin) -> bin + ":" + path);
         return builder;
     }

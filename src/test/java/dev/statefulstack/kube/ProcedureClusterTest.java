@@ -111,22 +111,14 @@ class ProcedureClusterTest {
             String old = Files.readString(row.resolve("old.yaml"));
             String now = Files.readString(row.resolve("new.yaml"));
             Set<String> secrets = names(SECRET, old + now);
-            StringBuilder commands = new StringBuilder();
+            StringBuilder given = new StringBuilder();
             for (String namespace : names(NAMESPACE, old + now)) {
                 old = old.replaceAll("\\b" + namespace + "\\b", prefix + namespace);
                 now = now.replaceAll("\\b" + namespace + "\\b", prefix + namespace);
-                commands.append("kubectl create namespace ")
-                        .append(prefix)
-                        .append(namespace)
-                        .append('\n');
+                given.append(object("Namespace", "name: " + prefix + namespace));
                 // Some procedures look whether they have the keys that new pods need.
                 for (String secret : secrets) {
-                    commands.append("kubectl -n ")
-                            .append(prefix)
-                            .append(namespace)
-                            .append(" create secret generic ")
-                            .append(secret)
-                            .append('\n');
+                    given.append(object("Secret", "name: " + secret + ", namespace: " + prefix + namespace));
                 }
             }
             // A port of all nodes belongs to one Service; golden files have 31099 to 31102.
@@ -141,13 +133,16 @@ class ProcedureClusterTest {
             if (procedure.commands().isEmpty() || procedure.plan().contains("old-version-refused")) {
                 return "";
             }
+            StringBuilder commands = new StringBuilder();
             // Some procedures select a namespace.
             commands.append("cp \"$KUBECONFIG\" ")
                     .append(own)
                     .append("/config; export KUBECONFIG=")
                     .append(own)
                     .append("/config\n");
-            commands.append("kubectl apply -f ").append(before).append('\n');
+            // One start of kubectl, which does not read the server's schemas: only what follows is under test.
+            Path first = Files.writeString(own.resolve("first.yaml"), given + old);
+            commands.append("kubectl apply --validate=false -f ").append(first).append('\n');
             // The old set may not have made the claims of its last pods yet.
             commands.append("kubectl() { case \" $* \" in *' exec '*) ;; *' delete pvc '*) command kubectl \"$@\""
                     + " --ignore-not-found ;; *) command kubectl \"$@\" ;; esac; }\n");
@@ -160,6 +155,10 @@ class ProcedureClusterTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static String object(String kind, String metadata) {
+        return "apiVersion: v1\nkind: %s\nmetadata: {%s}\n---\n".formatted(kind, metadata);
     }
 
     private static Set<String> names(Pattern pattern, String manifests) {
