@@ -883,6 +883,9 @@
                 </goals>
                 <configuration>
                   <executable>go</executable>
+                  <environmentVariables>
+                    <CGO_ENABLED>0</CGO_ENABLED>
+                  </environmentVariables>
                   <arguments>
                     <argument>run</argument>
                     <!-- As in programs.sh, so that Go's own library is compiled once. -->
@@ -1001,6 +1004,8 @@
                 <configuration>
                   <!-- Each has a cluster of its own, and mostly waits. -->
                   <forkCount>${nodes.clusters}</forkCount>
+                  <!-- Cassandra takes longest, and must not begin last. -->
+                  <runOrder>alphabetical</runOrder>
                   <rerunFailingTestsCount>1</rerunFailingTestsCount>
                   <includes>
                     <include>${nodes.tests}</include>
