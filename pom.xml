@@ -882,15 +882,10 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>go</executable>
-                  <environmentVariables>
-                    <CGO_ENABLED>0</CGO_ENABLED>
-                  </environmentVariables>
+                  <executable>${project.basedir}/src/kube/programs.sh</executable>
                   <arguments>
+                    <argument>go</argument>
                     <argument>run</argument>
-                    <!-- As in programs.sh, so that Go's own library is compiled once. -->
-                    <argument>-trimpath</argument>
-                    <argument>-gcflags=all=-l -dwarf=false -c=1</argument>
                     <argument>github.com/rhysd/actionlint/cmd/actionlint@v1.7.12</argument>
                     <!-- Otherwise it depends on the machine whether shellcheck and pyflakes run too. -->
                     <argument>-shellcheck=</argument>

@@ -3,12 +3,12 @@
 #
 #   programs.sh build PROGRAM...   builds what is not built yet, or waits for the process that does
 #   programs.sh path PROGRAM       where it is or would be
+#   programs.sh go ARGUMENT...     Go with the options of these builds, so that what it has compiled for them serves others too
 #   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes. FILE is go or oldest
 #
 # PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, kubectl, helm, or state-metrics. They lie in the user's cache, so that every
 # checkout with the same sources finds them.
 set -euo pipefail
-cd "$(dirname "$0")"
 
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/kube
 
@@ -31,28 +31,40 @@ package() {
   esac
 }
 
-build() (
-  local program=$1 binary version
-  binary=$(path "$program")
-  if [ -x "$binary" ]; then return; fi
+# Compiling is a large part of a first test run. Without inlining and debug information it takes a third less time, and another fifth less
+# with one thread for each package and without collecting garbage. Go's own library keeps its inlining: that takes seconds, and programs
+# that read JSON and YAML need a third less time.
+quick_go() {
+  CGO_ENABLED=0 GOGC=off GOMEMLIMIT=1536MiB \
+    GOFLAGS="-buildvcs=false -trimpath '-gcflags=all=-l -dwarf=false -c=1' '-gcflags=std=-dwarf=false -c=1'" nice -n "${niceness:-0}" go "$@"
+}
+
+build() {
+  local program binary version
+  for program; do
+    binary=$(path "$program")
+    [ -x "$binary" ] || take_lock
+    if [ -x "$binary" ]; then continue; fi
+    version=$(grep -oE 'k8s.io/kubernetes v[0-9.]+' "$(modules "$program").mod" | cut -d' ' -f2)
+    echo "building $program from its sources; the first time takes some minutes" >&2
+    # It uses all processors for minutes, so it lets everything else go first.
+    niceness=10 quick_go build -modfile "$(modules "$program").mod" -o "$binary.$$" \
+      -ldflags "-s -w -X k8s.io/component-base/version.gitVersion=$version" "$(package "$program")"
+    # Other checkouts may still use theirs.
+    find "$folder" -name "$program-????????????????" -mtime +7 -delete
+    mv "$binary.$$" "$binary"
+  done
+}
+
+# Until this process ends. Two builds at once would both compile what they share. macOS has no flock.
+take_lock() {
   mkdir -p "$folder"
-  # Two builds at once would both compile what they share. macOS has no flock.
-  if command -v flock >/dev/null; then
+  if [ -z "${has_lock:-}" ] && command -v flock >/dev/null; then
     exec 9>"$folder/lock"
     flock 9
-    if [ -x "$binary" ]; then return; fi
+    has_lock=yes
   fi
-  version=$(grep -oE 'k8s.io/kubernetes v[0-9.]+' "$(modules "$program").mod" | cut -d' ' -f2)
-  echo "building $program from its sources; the first time takes some minutes" >&2
-  # Without inlining and debug information, the compiler needs a third less time, and that is most of what a test run pays.
-  # It uses all processors for minutes, so it lets everything else go first.
-  # It saves another fifth with one thread for each package, and without collecting garbage.
-  CGO_ENABLED=0 GOGC=off GOMEMLIMIT=1536MiB nice go build -modfile "$(modules "$program").mod" -buildvcs=false -trimpath -o "$binary.$$" \
-    "-gcflags=all=-l -dwarf=false -c=1" -ldflags "-s -w -X k8s.io/component-base/version.gitVersion=$version" "$(package "$program")"
-  # Other checkouts may still use theirs.
-  find "$folder" -name "$program-????????????????" -mtime +7 -delete
-  mv "$binary.$$" "$binary"
-)
+}
 
 # The published Kubernetes requires its own libraries as v0.0.0; their real version has the same minor and patch.
 pin() {
@@ -80,6 +92,6 @@ pin() {
 command=$1
 shift
 case $command in
-  build) for program; do build "$program"; done ;;
-  *) "$command" "$@" ;;
+  go) quick_go "$@" ;;
+  *) cd "$(dirname "$0")" && "$command" "$@" ;;
 esac

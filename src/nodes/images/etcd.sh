@@ -2,8 +2,7 @@
 sources=$here/images/etcd
 reads "$sources"
 build() {
-  # The compiler's options are those of src/kube/programs.sh, so that Go's cache has some of it.
-  CGO_ENABLED=0 GOGC=off GOMEMLIMIT=1536MiB go build -C "$sources" -buildvcs=false -trimpath "-gcflags=all=-l -dwarf=false -c=1" -ldflags '-s -w' -o "$PWD/etcd" .
+  bash "$checkout/src/kube/programs.sh" go build -C "$sources" -ldflags '-s -w' -o "$PWD/etcd" .
 }
 built=$cache/etcd-$(cat "$sources"/* | sha256sum | cut -c1-16)
 once "$built" build
