@@ -12,6 +12,9 @@ public final class Await {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
+    /** A call that can fail asks a server, and takes the processor from those that it waits for. */
+    private static final Duration BETWEEN_CALLS = Duration.ofMillis(500);
+
     private Await() {}
 
     /**
@@ -32,7 +35,7 @@ public final class Await {
 
     /** Until the call neither throws nor fails an assertion; its last failure is the cause. */
     public static <T> T success(String what, Duration limit, Callable<T> call) {
-        return success(what, limit, PAUSE, call);
+        return success(what, limit, BETWEEN_CALLS, call);
     }
 
     /** With a longer pause between two calls, for those that are expensive. */
@@ -54,7 +57,7 @@ public final class Await {
         pause(PAUSE);
     }
 
-    private static void pause(Duration time) {
+    static void pause(Duration time) {
         try {
             Thread.sleep(time.toMillis());
         } catch (InterruptedException e) {

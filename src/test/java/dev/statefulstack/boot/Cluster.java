@@ -28,7 +28,9 @@ import java.util.stream.Stream;
  */
 final class Cluster implements AutoCloseable, Pod.Cluster {
     static final String DOMAIN = "cluster.local";
-    private static final long OBSERVED_EVERY = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The kernel walks through the sockets of the whole machine for each pod, and keeps closed ones for a minute. */
+    private static final long OBSERVED_EVERY = TimeUnit.SECONDS.toNanos(2);
 
     private final Namespaces machine = Machines.here();
     private final Path folder;
@@ -209,6 +211,7 @@ final class Cluster implements AutoCloseable, Pod.Cluster {
     }
 
     private Set<String> between(Choice choice) {
+        observe();
         Set<String> names = new TreeSet<>();
         for (Connection connection : connections.made()) {
             Pod from = byAddress.get(connection.from());

@@ -1,6 +1,7 @@
 package dev.statefulstack.boot;
 
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.IntConsumer;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one thing after the other until it is stopped; what fails was not acknowledged, so it may be lost. */
 final class Writer {
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
     private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
     private final Thread thread;
     private volatile boolean stopped;
@@ -28,7 +31,7 @@ final class Writer {
                             // The client is gone, because the test has failed.
                             return;
                         }
-                        Await.pause();
+                        Await.pause(PAUSE);
                     }
                 },
                 "writer");
