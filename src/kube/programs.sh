@@ -41,9 +41,11 @@ quick_go() {
 
 build() {
   local program binary version
+  mkdir -p "$folder"
+  exec 9>"$folder/lock"
   for program; do
     binary=$(path "$program")
-    [ -x "$binary" ] || take_lock
+    until [ -x "$binary" ] || has_lock; do sleep 2; done
     if [ -x "$binary" ]; then continue; fi
     version=$(grep -oE 'k8s.io/kubernetes v[0-9.]+' "$(modules "$program").mod" | cut -d' ' -f2)
     echo "building $program from its sources; the first time takes some minutes" >&2
@@ -56,14 +58,9 @@ build() {
   done
 }
 
-# Until this process ends. Two builds at once would both compile what they share. macOS has no flock.
-take_lock() {
-  mkdir -p "$folder"
-  if [ -z "${has_lock:-}" ] && command -v flock >/dev/null; then
-    exec 9>"$folder/lock"
-    flock 9
-    has_lock=yes
-  fi
+# Takes it if it is free, until this process ends: two builds at once would both compile what they share. macOS has no flock.
+has_lock() {
+  ! command -v flock >/dev/null || flock --nonblock 9
 }
 
 # The published Kubernetes requires its own libraries as v0.0.0; their real version has the same minor and patch.
