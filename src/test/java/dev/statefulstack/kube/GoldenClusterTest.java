@@ -38,6 +38,7 @@ class GoldenClusterTest {
 
     private final Map<String, AnyStack> stacks = new LinkedHashMap<>();
     private final Map<String, Future<ControlPlane.Result>> applied = new LinkedHashMap<>();
+    private Map<String, List<Field>> settled = Map.of();
 
     @BeforeAll
     void apply() throws ReflectiveOperationException {
@@ -105,7 +106,7 @@ class GoldenClusterTest {
     /** What the server, its controllers and the binder of volumes fill in is no difference. */
     @Test
     void planFindsNoDifferenceToTheCluster() throws Exception {
-        theyBecomeWhatTheManifestsPromise();
+        asPromised();
         String kinds = "statefulsets,deployments,services,configmaps,poddisruptionbudgets,networkpolicies,jobs,cronjobs"
                 + ",serviceaccounts,roles,rolebindings";
         Map<String, List<Object>> stored = new LinkedHashMap<>();
@@ -125,20 +126,13 @@ class GoldenClusterTest {
     /** With names, host names, claims, endpoints, evictions and finished Jobs. */
     @Test
     void theyBecomeWhatTheManifestsPromise() {
-        Await.success("all pods are as promised", Duration.ofMinutes(15), () -> {
-            // To list everything is work for the machine that is to make it.
-            Thread.sleep(5000);
-            Map<String, List<Field>> objects = objects();
-            stacks.forEach((name, stack) ->
-                    assertThat(real(objects.get(stack.namespace()))).as(name).isEqualTo(promised(stack)));
-            return true;
-        });
+        assertThat(asPromised())
+                .containsKeys(stacks.values().stream().map(AnyStack::namespace).toArray(String[]::new));
     }
 
     @Test
     void dnsAnswersWhatTheStacksSayAndKnowsNoOtherNames() throws Exception {
-        theyBecomeWhatTheManifestsPromise();
-        Map<String, List<Field>> objects = objects();
+        Map<String, List<Field>> objects = asPromised();
         int port = ControlPlane.get().dnsPort();
         for (Map.Entry<String, AnyStack> golden : stacks.entrySet()) {
             Map<String, String> pods = new LinkedHashMap<>();
@@ -162,9 +156,23 @@ class GoldenClusterTest {
         }
     }
 
-    /** By namespace. */
-    private static Map<String, List<Field>> objects() {
-        return ControlPlane.get().list(KINDS).stream().collect(Collectors.groupingBy(Manifests::namespace));
+    /** Waits until all objects are what the manifests promise, and returns them by namespace. */
+    private Map<String, List<Field>> asPromised() {
+        if (settled.isEmpty()) {
+            // To list everything is work for the machine that is to make it.
+            settled = Await.success("all pods are as promised", Duration.ofMinutes(15), Duration.ofSeconds(15), () -> {
+                for (Future<ControlPlane.Result> result : applied.values()) {
+                    result.get();
+                }
+                Map<String, List<Field>> objects =
+                        ControlPlane.get().list(KINDS).stream().collect(Collectors.groupingBy(Manifests::namespace));
+                stacks.forEach((name, stack) -> assertThat(real(objects.get(stack.namespace())))
+                        .as(name)
+                        .isEqualTo(promised(stack)));
+                return objects;
+            });
+        }
+        return settled;
     }
 
     /** What the boot tests' model of a cluster makes of the manifests, a line for each thing. */
