@@ -72,7 +72,7 @@ images() {
   local name
   for name; do
     bash "$here/images.sh" make "$name"
-    (PATH=$packages/usr/bin:$PATH run bash "$here/images.sh" load "$name" "$folder" /run/node-{0,1,2}/containerd.sock)
+    (PATH=$packages/usr/bin:$PATH run bash "$here/images.sh" load "$name" "$folder" node-{0,1,2})
   done
 }
 
@@ -109,7 +109,7 @@ hold() {
   kill -KILL "$child" "$watch" 2>/dev/null || true
   wait || true
   leave_group
-  # The logs stay; images and disks take gigabytes.
+  # The logs stay; disks can take gigabytes.
   rm -rf "$folder"/{ready,disks,etcd-data,node-?/{containerd,kubelet}}
 }
 

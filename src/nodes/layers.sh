@@ -126,8 +126,6 @@ shared_base() {
   skeleton files
   installed files "${tools[@]}"
   ln -sfn dash files/usr/bin/sh
-  pack files >layer
-  rm -rf files
 }
 
 shared_java() {
@@ -137,28 +135,27 @@ shared_java() {
   # Java's own classes, ready to use; the package makes the file when it is installed.
   find "$java/lib/server" -name classes.jsa -exec cp {} "files$java/lib/server" ';'
   quick_java files "$java"
-  pack files >layer
-  rm -rf files
 }
 
 # Stores its input, and prints the hash.
 blob() {
   local file hash
-  file=$(mktemp "$made/work/blob.XXXXXX")
-  hash=$(tee "$file" | openssl dgst -sha256 -r | cut -d' ' -f1)
-  ln "$file" "$store/blobs/sha256/$hash" 2>/dev/null || [ -e "$store/blobs/sha256/$hash" ]
+  file=$(mktemp "$made/blob.XXXXXX")
+  hash=$(tee "$file" | sha256sum | cut -d' ' -f1)
+  mv "$file" "$made/blobs/sha256/$hash"
   echo "$hash"
 }
 
-# All files are root's. Same input, same bytes.
-pack() {
-  tar -C "$1" --sort=name --mtime=@0 --numeric-owner --owner=0 --group=0 -cf - . | blob
+# note FOLDER: a layer with one file, which names the folder. images.sh puts the folder's files in its place. They are all root's.
+note() {
+  find "$1" '(' ! -user 0 -o ! -group 0 ')' -exec chown -h 0:0 {} +
+  echo "$1" >"$made/.files"
+  tar -C "$made" --mtime=@0 -cf - .files | blob
 }
 
 # describe TYPE HASH: the fields by which OCI refers to a blob.
 describe() {
-  echo "blobs/sha256/$2" >>"$made/blobs"
-  echo "\"mediaType\":\"application/vnd.oci.image.$1\",\"digest\":\"sha256:$2\",\"size\":$(stat -c %s "$store/blobs/sha256/$2")"
+  echo "\"mediaType\":\"application/vnd.oci.image.$1\",\"digest\":\"sha256:$2\",\"size\":$(stat -c %s "$made/blobs/sha256/$2")"
 }
 
 # image NAME SETTINGS LAYER...: NAME is as manifests write it, and its tag is the version that is in it. SETTINGS are the fields of an
@@ -167,11 +164,11 @@ image() {
   local name=$1 settings=$2 part hash shared layers='' ids=''
   for part in "${@:3}"; do
     if [ -d "$part" ]; then
-      hash=$(pack "$part")
+      hash=$(note "$PWD/$part")
     else
       shared=$store/shared/$part-$(sha256sum <"$here/layers.sh" | cut -c1-16)
       once "$shared" "shared_$part"
-      hash=$(cat "$shared/layer")
+      hash=$(note "$shared/files")
     fi
     layers+="{$(describe layer.v1.tar "$hash")}," ids+="\"sha256:$hash\","
   done
