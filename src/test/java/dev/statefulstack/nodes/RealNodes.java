@@ -28,7 +28,8 @@ public final class RealNodes {
 
     private final Path folder;
 
-    private RealNodes(String name) {
+    /** @param name of its folder in {@code target} */
+    RealNodes(String name) {
         folder = Path.of("target", name).toAbsolutePath();
     }
 
@@ -46,6 +47,20 @@ public final class RealNodes {
     }
 
     private void start() {
+        try {
+            Path ready = folder.resolve("ready");
+            Files.deleteIfExists(ready);
+            Process holder = hold();
+            Await.until(
+                    "all nodes are ready", LONG, () -> Files.exists(ready) || !holder.isAlive(), () -> "see " + folder);
+            assertThat(ready).as(said()).exists();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Begins to start it. The process ends when the cluster does. */
+    Process hold() throws IOException {
         String missing = call("missing").success().strip();
         if (!missing.isEmpty()) {
             String said = "tests on real nodes are left out: " + missing;
@@ -55,26 +70,16 @@ public final class RealNodes {
             }
             throw new TestAbortedException(said);
         }
-        try {
-            Path ready = folder.resolve("ready");
-            Files.deleteIfExists(ready);
-            Path log = Path.of(folder + ".log");
-            Process process = script(
-                            "hold", Long.toString(ProcessHandle.current().pid()))
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start();
-            Await.until(
-                    "all nodes are ready",
-                    LONG,
-                    () -> Files.exists(ready) || !process.isAlive(),
-                    () -> "see " + folder);
-            assertThat(ready)
-                    .as("%s; see also %s/log", Files.readString(log), folder)
-                    .exists();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return script("hold", Long.toString(ProcessHandle.current().pid()))
+                .redirectErrorStream(true)
+                .redirectOutput(Path.of(folder + ".log").toFile())
+                .start();
+    }
+
+    /** What the scripts that start it have printed. */
+    String said() throws IOException {
+        Path inside = folder.resolve("log");
+        return Files.readString(Path.of(folder + ".log")) + (Files.exists(inside) ? Files.readString(inside) : "");
     }
 
     /**
