@@ -33,29 +33,34 @@ package() {
 
 # Compiling is a large part of a first test run. Without inlining and debug information it takes a third less time, and another fifth less
 # with one thread for each package and without collecting garbage. Go's own library keeps its inlining: that takes seconds, and programs
-# that read JSON and YAML need a third less time.
+# that read JSON and YAML need a third less time. Go uses all processors for minutes, so it lets everything else go first.
 quick_go() {
   CGO_ENABLED=0 GOGC=off GOMEMLIMIT=1536MiB \
-    GOFLAGS="-buildvcs=false -trimpath '-gcflags=all=-l -dwarf=false -c=1' '-gcflags=std=-dwarf=false -c=1'" nice -n "${niceness:-0}" go "$@"
+    GOFLAGS="-buildvcs=false -trimpath '-gcflags=all=-l -dwarf=false -c=1' '-gcflags=std=-dwarf=false -c=1'" nice go "$@"
 }
 
 build() {
-  local program binary version
+  local program binary
   mkdir -p "$folder"
   exec 9>"$folder/lock"
   for program; do
     binary=$(path "$program")
     until [ -x "$binary" ] || has_lock; do sleep 2; done
     if [ -x "$binary" ]; then continue; fi
-    version=$(grep -oE 'k8s.io/kubernetes v[0-9.]+' "$(modules "$program").mod" | cut -d' ' -f2)
     echo "building $program from its sources; the first time takes some minutes" >&2
-    # It uses all processors for minutes, so it lets everything else go first.
-    niceness=10 quick_go build -modfile "$(modules "$program").mod" -o "$binary.$$" \
-      -ldflags "-s -w -X k8s.io/component-base/version.gitVersion=$version" "$(package "$program")"
+    quick_go build -modfile "$(modules "$program").mod" -o "$binary.$$" -ldflags "-s -w $(version "$program")" "$(package "$program")"
     # Other checkouts may still use theirs.
     find "$folder" -name "$program-????????????????" -mtime +7 -delete
     mv "$binary.$$" "$binary"
   done
+}
+
+# Kubernetes' programs learn their version from the linker.
+version() {
+  case $1 in
+    helm | state-metrics) ;;
+    *) echo "-X k8s.io/component-base/version.gitVersion=$(grep -oE 'k8s.io/kubernetes v[0-9.]+' "$(modules "$1").mod" | cut -d' ' -f2)" ;;
+  esac
 }
 
 # Takes it if it is free, until this process ends: two builds at once would both compile what they share. macOS has no flock.
