@@ -495,7 +495,7 @@ final class Cluster implements AutoCloseable, Pod.Cluster {
 
     @Override
     public void close() {
-        observe();
+        Set<String> forbidden = forbidden();
         closed = true;
         pods.values().forEach(Pod::keepClasses);
         clients.forEach(Client::close);
@@ -515,7 +515,6 @@ final class Cluster implements AutoCloseable, Pod.Cluster {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
-        Set<String> forbidden = forbidden();
         if (!forbidden.isEmpty()) {
             throw new AssertionError("made in spite of a NetworkPolicy: " + String.join(", ", forbidden));
         }

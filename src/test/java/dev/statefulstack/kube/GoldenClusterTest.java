@@ -106,7 +106,7 @@ class GoldenClusterTest {
     /** What the server, its controllers and the binder of volumes fill in is no difference. */
     @Test
     void planFindsNoDifferenceToTheCluster() throws Exception {
-        asPromised();
+        assertAsPromised();
         String kinds = "statefulsets,deployments,services,configmaps,poddisruptionbudgets,networkpolicies,jobs,cronjobs"
                 + ",serviceaccounts,roles,rolebindings";
         Map<String, List<Object>> stored = new LinkedHashMap<>();
@@ -126,13 +126,12 @@ class GoldenClusterTest {
     /** With names, host names, claims, endpoints, evictions and finished Jobs. */
     @Test
     void theyBecomeWhatTheManifestsPromise() {
-        assertThat(asPromised())
-                .containsKeys(stacks.values().stream().map(AnyStack::namespace).toArray(String[]::new));
+        assertAsPromised();
     }
 
     @Test
     void dnsAnswersWhatTheStacksSayAndKnowsNoOtherNames() throws Exception {
-        Map<String, List<Field>> objects = asPromised();
+        Map<String, List<Field>> objects = assertAsPromised();
         int port = ControlPlane.get().dnsPort();
         for (Map.Entry<String, AnyStack> golden : stacks.entrySet()) {
             Map<String, String> pods = new LinkedHashMap<>();
@@ -157,7 +156,7 @@ class GoldenClusterTest {
     }
 
     /** Waits until all objects are what the manifests promise, and returns them by namespace. */
-    private Map<String, List<Field>> asPromised() {
+    private Map<String, List<Field>> assertAsPromised() {
         if (settled.isEmpty()) {
             // To list everything is work for the machine that is to make it.
             settled = Await.success("all pods are as promised", Duration.ofMinutes(15), Duration.ofSeconds(15), () -> {
