@@ -46,6 +46,7 @@ func playNodes() {
 	n.informers.WaitForCacheSync(context.Background().Done())
 	watch(n.informers.Core().V1().Pods().Informer(), n.pod)
 	watch(n.informers.Core().V1().PersistentVolumeClaims().Informer(), n.claim)
+	watch(n.informers.Core().V1().PersistentVolumeClaims().Informer(), n.bindWaiting)
 	watch(n.informers.Core().V1().PersistentVolumes().Informer(), n.volume)
 	n.informers.Start(context.Background().Done())
 	select {}
@@ -53,16 +54,18 @@ func playNodes() {
 
 func watch[T any](informer cache.SharedIndexInformer, step func(T) error) {
 	play := func(object any) {
-		go func() {
-			err := step(object.(T))
-			if err != nil && !errors.IsNotFound(err) && !errors.IsConflict(err) && !errors.IsAlreadyExists(err) {
-				fmt.Fprintln(os.Stderr, err)
-			}
-		}()
+		go func() { report(step(object.(T))) }()
 	}
 	_, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{AddFunc: play, UpdateFunc: func(_, now any) { play(now) }})
 	if err != nil {
 		panic(err)
+	}
+}
+
+// report is silent where another event came first.
+func report(err error) {
+	if err != nil && !errors.IsNotFound(err) && !errors.IsConflict(err) && !errors.IsAlreadyExists(err) {
+		fmt.Fprintln(os.Stderr, err)
 	}
 }
 
@@ -107,8 +110,19 @@ func (n *nodes) pod(old *core.Pod) error {
 	return err
 }
 
-// bind gives the pods of a set to the nodes in turn, as constraints on their spread ask.
+// bind gives the pods of a set to the nodes in turn, as constraints on their spread ask. Like the scheduler, it waits for a pod's
+// claims: tests expect that a ready pod has its volumes.
 func (n *nodes) bind(pod *core.Pod) error {
+	claims := n.informers.Core().V1().PersistentVolumeClaims().Lister().PersistentVolumeClaims(pod.Namespace)
+	for _, volume := range pod.Spec.Volumes {
+		if volume.PersistentVolumeClaim == nil {
+			continue
+		}
+		claim, err := claims.Get(volume.PersistentVolumeClaim.ClaimName)
+		if err != nil || claim.Status.Phase != core.ClaimBound {
+			return err
+		}
+	}
 	all, err := n.informers.Core().V1().Nodes().Lister().List(labels.Everything())
 	if err != nil {
 		return err
@@ -119,6 +133,20 @@ func (n *nodes) bind(pod *core.Pod) error {
 		ObjectMeta: meta.ObjectMeta{Name: pod.Name, UID: pod.UID},
 		Target:     core.ObjectReference{Kind: "Node", Name: all[index%len(all)].Name},
 	}, meta.CreateOptions{})
+}
+
+// bindWaiting looks again at the pods that may have waited for a claim.
+func (n *nodes) bindWaiting(claim *core.PersistentVolumeClaim) error {
+	if claim.Status.Phase != core.ClaimBound {
+		return nil
+	}
+	pods, err := n.informers.Core().V1().Pods().Lister().Pods(claim.Namespace).List(labels.Everything())
+	for _, pod := range pods {
+		if pod.Spec.NodeName == "" {
+			report(n.pod(pod))
+		}
+	}
+	return err
 }
 
 func isReady(pod *core.Pod) bool {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -19,13 +18,14 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 
 /**
  * A control plane of Kubernetes without containers: the real etcd, API server, controllers and CoreDNS, all built from
- * {@code src/kube/cluster}. Nodes, containers and disks are played: pods get an address and are ready at once, or when
- * their annotation {@code statefulstack.dev/ready-after} says, and claims get volumes that can grow.
+ * {@code src/kube/cluster}. Nodes, containers and disks are played: claims get volumes that can grow. A pod whose claims
+ * are bound gets an address and is ready at once, or when its annotation {@code statefulstack.dev/ready-after} says.
  *
  * <p>There is one for all tests of a JVM. It ends with the JVM, however that ends.
  */
@@ -41,6 +41,9 @@ public final class ControlPlane {
     }
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** {@code kubectl rollout status} waits for ever for a pod that gets no volume. */
+    private static final int MINUTES_AT_MOST = 10;
 
     private static @Nullable ControlPlane running;
 
@@ -221,19 +224,31 @@ public final class ControlPlane {
 
     private Result bash(Path where, String commands) {
         try {
+            Path out = Files.createTempFile("bash", ".out");
             Path err = Files.createTempFile("bash", ".err");
             try {
                 Process process = builder(where, List.of("bash", "-e", "-o", "pipefail", "-c", commands))
+                        .redirectOutput(out.toFile())
                         .redirectError(err.toFile())
                         .start();
                 process.getOutputStream().close();
-                String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                return new Result(process.onExit().join().exitValue(), out, Files.readString(err));
+                if (!process.waitFor(MINUTES_AT_MOST, TimeUnit.MINUTES)) {
+                    List<ProcessHandle> started = process.descendants().toList();
+                    process.destroyForcibly();
+                    started.forEach(ProcessHandle::destroyForcibly);
+                    throw new AssertionError("not done after %d minutes:\n%s\n%s%s"
+                            .formatted(MINUTES_AT_MOST, commands, Files.readString(out), Files.readString(err)));
+                }
+                return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
             } finally {
+                Files.delete(out);
                 Files.delete(err);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
         }
     }
 

@@ -125,9 +125,11 @@ class DoctorClusterTest {
     @Test
     void aClaimHasNoVolumeAndAQuotaForbidsPods() {
         String namespace = "doctor-missing";
-        start(held(stack(namespace)).storage("1Gi", "none"), namespace);
+        start(stack(namespace).storage("1Gi", "none"), namespace);
         String said = awaitCause(namespace, "pods db-0, db-1: its claim data has no volume: storageclass");
         assertThat(said).contains("\"none\" not found", "clients of the Service db get no answer");
+        assertThat(kubectl(namespace, "get pods -o jsonpath='{.items[*].status.phase}'"))
+                .isEqualTo("Pending Pending");
 
         kubectl(namespace, "delete statefulset db");
         kubectl(namespace, "delete pvc --all");
