@@ -3,6 +3,8 @@ package dev.statefulstack.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.boot.Field;
+import dev.statefulstack.boot.Manifests;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.io.IOException;
@@ -143,9 +145,8 @@ class ProcedureClusterTest {
             // One start of kubectl, which does not read the server's schemas: only what follows is under test.
             Path first = Files.writeString(own.resolve("first.yaml"), given + old);
             commands.append("kubectl apply --validate=false -f ").append(first).append('\n');
-            // The old set may not have made the claims of its last pods yet.
-            commands.append("kubectl() { case \" $* \" in *' exec '*) ;; *' delete pvc '*) command kubectl \"$@\""
-                    + " --ignore-not-found ;; *) command kubectl \"$@\" ;; esac; }\n");
+            commands.append(untilItRuns(Manifests.read(old)));
+            commands.append("kubectl() { case \" $* \" in *' exec '*) ;; *) command kubectl \"$@\" ;; esac; }\n");
             commands.append(procedure.commands()).append('\n');
             commands.append("kubectl diff -f ").append(after).append(" >&2\n");
             ControlPlane.Result result = cluster.run("exec 2>&1; " + commands);
@@ -155,6 +156,24 @@ class ProcedureClusterTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A procedure is for what runs: it may begin with a pod, or with a claim, which can grow only when it is bound. */
+    private static String untilItRuns(Manifests old) {
+        StringBuilder commands = new StringBuilder();
+        for (Field set : old.all("StatefulSet")) {
+            int replicas = set.get("spec", "replicas").number(1);
+            commands.append(until(set, "{.status.availableReplicas}=" + replicas));
+        }
+        for (Field claim : old.all("PersistentVolumeClaim")) {
+            commands.append(until(claim, "{.status.phase}=Bound"));
+        }
+        return commands.toString();
+    }
+
+    private static String until(Field object, String condition) {
+        return "kubectl -n %s wait %s/%s --for='jsonpath=%s' --timeout=5m\n"
+                .formatted(Manifests.namespace(object), object.get("kind").text(), Manifests.name(object), condition);
     }
 
     private static String object(String kind, String metadata) {
