@@ -1,23 +1,23 @@
 # Runs the parts of .ci/run, which are functions. Each line of the log has the time and its part.
 
 logs=$(mktemp -d)
-background=()
-trap 'kill -- "${background[@]}" 2>/dev/null || true; rm -rf "$logs"' EXIT
+background=
+trap 'kill -- "$background" 2>/dev/null || true; rm -rf "$logs"' EXIT
 
 logged() {
   "$1" 2>&1 | tee "$logs/$1" | while IFS= read -r line; do printf '%(%T)T %s: %s\n' -1 "$1" "$line"; done
 }
 
-# meanwhile PART: nothing waits for it, and it ends with the run.
+# meanwhile PART, once: nothing waits for it, and it ends with the run.
 meanwhile() {
   set -m # a process group of its own
   logged "$1" </dev/null &
   set +m
-  background+=("-$!")
+  background=-$!
 }
 
-# side_by_side PART...: waits for all, and fails if one of them does.
-side_by_side() {
+# run PART...: runs them side by side, waits for all, and fails if one of them does.
+run() {
   local part failed=()
   local -A running
   for part; do
@@ -35,8 +35,12 @@ side_by_side() {
 }
 
 # The other parts go on after a failure, and many readers see only the end of the log. So it has Maven's errors once more, from its list of
-# failed tests if there is one, or else the part's last lines.
+# failed tests if there is one, or else the part's last lines. A message of several lines becomes one, and Maven's advice is left out.
 cause() {
-  awk '/^\[INFO\] Results:/ { n = 0 } /^\[ERROR\] +[^ ]/ { errors[n++] = $0 } { last[NR % 10] = $0; }
-    END { for (i = 0; i < n && i < 10; i++) print errors[i]; for (i = NR - 9; !n && i <= NR; i++) if (i > 0) print last[i % 10] }' "$1" | cut -c1-400
+  awk '/^\[INFO\] Results:/ { n = 0 }
+    /^\[[A-Z]+\]/ { open = 0 }
+    /^\[ERROR\] +[^ ]/ && !/^\[ERROR\] (See |-> |To see |Re-run |For more |\[Help )/ { errors[++n] = $0; open = 1; next }
+    open && NF && length(errors[n]) < 900 { $1 = $1; errors[n] = errors[n] " " $0 }
+    { last[NR % 10] = $0 }
+    END { for (i = 1; i <= n && i <= 12; i++) print errors[i]; for (i = NR - 9; !n && i <= NR; i++) if (i > 0) print last[i % 10] }' "$1" | cut -c1-900
 }
