@@ -197,11 +197,17 @@ final class Cluster implements AutoCloseable, Pod.Cluster {
 
     /** The connections between pods that were made, as {@code from > to:port}. */
     Set<String> connections() {
+        observe();
         return between((from, to, port) -> true);
     }
 
     /** Those that the manifests' NetworkPolicies forbid: they are not enforced here, but seen. */
     Set<String> forbidden() {
+        observe();
+        return forbiddenSoFar();
+    }
+
+    private Set<String> forbiddenSoFar() {
         NetworkPolicies policies = NetworkPolicies.of(manifests);
         return between((from, to, port) -> !policies.permits(from, to, port));
     }
@@ -211,7 +217,6 @@ final class Cluster implements AutoCloseable, Pod.Cluster {
     }
 
     private Set<String> between(Choice choice) {
-        observe();
         Set<String> names = new TreeSet<>();
         for (Connection connection : connections.made()) {
             Pod from = byAddress.get(connection.from());
@@ -495,7 +500,7 @@ final class Cluster implements AutoCloseable, Pod.Cluster {
 
     @Override
     public void close() {
-        Set<String> forbidden = forbidden();
+        observe();
         closed = true;
         pods.values().forEach(Pod::keepClasses);
         clients.forEach(Client::close);
@@ -515,6 +520,8 @@ final class Cluster implements AutoCloseable, Pod.Cluster {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
+        // Also what the Services' proxies have seen while the pods ended.
+        Set<String> forbidden = forbiddenSoFar();
         if (!forbidden.isEmpty()) {
             throw new AssertionError("made in spite of a NetworkPolicy: " + String.join(", ", forbidden));
         }
