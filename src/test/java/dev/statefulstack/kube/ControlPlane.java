@@ -13,12 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 
@@ -43,7 +43,7 @@ public final class ControlPlane {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** {@code kubectl rollout status} waits for ever for a pod that gets no volume. */
-    private static final int MINUTES_AT_MOST = 10;
+    private static final Duration LIMIT = Duration.ofMinutes(10);
 
     private static @Nullable ControlPlane running;
 
@@ -224,26 +224,9 @@ public final class ControlPlane {
 
     private Result bash(Path where, String commands) {
         try {
-            Path out = Files.createTempFile("bash", ".out");
-            Path err = Files.createTempFile("bash", ".err");
-            try {
-                Process process = builder(where, List.of("bash", "-e", "-o", "pipefail", "-c", commands))
-                        .redirectOutput(out.toFile())
-                        .redirectError(err.toFile())
-                        .start();
-                process.getOutputStream().close();
-                if (!process.waitFor(MINUTES_AT_MOST, TimeUnit.MINUTES)) {
-                    List<ProcessHandle> started = process.descendants().toList();
-                    process.destroyForcibly();
-                    started.forEach(ProcessHandle::destroyForcibly);
-                    throw new AssertionError("not done after %d minutes:\n%s\n%s%s"
-                            .formatted(MINUTES_AT_MOST, commands, Files.readString(out), Files.readString(err)));
-                }
-                return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
-            } finally {
-                Files.delete(out);
-                Files.delete(err);
-            }
+            Processes.Result result =
+                    Processes.run(builder(where, List.of("bash", "-e", "-o", "pipefail", "-c", commands)), LIMIT);
+            return new Result(result.exitCode(), result.out(), result.err());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -1,10 +1,9 @@
 package dev.statefulstack.script;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,26 +45,34 @@ public final class Processes {
 
     public static Result run(Path folder, Map<String, String> environment, List<String> command)
             throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(quick(command)).directory(folder.toFile());
+        // Java announces these on standard error; the others are the outer Maven's.
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.equals("JAVA_TOOL_OPTIONS")
+                        || name.equals("JDK_JAVA_OPTIONS")
+                        || name.startsWith("MAVEN_")
+                        || name.startsWith("LC_"));
+        builder.environment().putAll(environment);
+        return run(builder, Duration.ofMinutes(5));
+    }
+
+    /** Fails after the limit, and ends the process and those that it has started. */
+    public static Result run(ProcessBuilder builder, Duration limit) throws IOException, InterruptedException {
         Path out = Files.createTempFile("out", null);
         Path err = Files.createTempFile("err", null);
         try {
-            ProcessBuilder builder = new ProcessBuilder(quick(command))
-                    .directory(folder.toFile())
-                    .redirectOutput(out.toFile())
-                    .redirectError(err.toFile());
-            // Java announces these on standard error; the others are the outer Maven's.
-            builder.environment()
-                    .keySet()
-                    .removeIf(name -> name.equals("JAVA_TOOL_OPTIONS")
-                            || name.equals("JDK_JAVA_OPTIONS")
-                            || name.startsWith("MAVEN_")
-                            || name.startsWith("LC_"));
-            builder.environment().putAll(environment);
-            Process process = builder.start();
+            Process process = builder.redirectOutput(out.toFile())
+                    .redirectError(err.toFile())
+                    .start();
             process.getOutputStream().close();
-            boolean ended = process.waitFor(5, TimeUnit.MINUTES);
-            process.destroyForcibly();
-            assertThat(ended).as("%s ends", command).isTrue();
+            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                List<ProcessHandle> started = process.descendants().toList();
+                process.destroyForcibly();
+                started.forEach(ProcessHandle::destroyForcibly);
+                throw new AssertionError("not done after %d s: %s\n%s%s"
+                        .formatted(limit.toSeconds(), builder.command(), Files.readString(out), Files.readString(err)));
+            }
             return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
         } finally {
             Files.delete(out);
