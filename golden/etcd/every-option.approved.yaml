@@ -98,6 +98,8 @@ spec:
         - --quota-backend-bytes=17179869184
         - --auto-compaction-mode=periodic
         - --auto-compaction-retention=30m
+        - --feature-gates=InitialCorruptCheck=true
+        - --corrupt-check-time=10m
         ports:
         - name: etcd-client
           protocol: TCP

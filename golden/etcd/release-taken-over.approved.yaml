@@ -107,6 +107,8 @@ spec:
         - --quota-backend-bytes=5368709120
         - --auto-compaction-mode=periodic
         - --auto-compaction-retention=1h
+        - --feature-gates=InitialCorruptCheck=true
+        - --corrupt-check-time=10m
         ports:
         - name: etcd-client
           protocol: TCP

@@ -8,15 +8,20 @@ import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.AmountRules;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * An etcd cluster. The members' addresses and list, and how large the database may grow, are computed.
@@ -70,8 +75,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
     }
 
     /**
-     * Declares that the cluster exists, so that a new member joins it instead of bootstrapping another one. Running
-     * members ignore the setting, but restart once.
+     * Declares that the cluster exists, so that an empty member joins it instead of bootstrapping another one. Add it after the
+     * first apply: the members restart once.
      */
     public EtcdStack founded() {
         return record(FOUNDED, true);
@@ -139,7 +144,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
 
     @Override
     protected CustomStack members(CustomStack members, Settings settings) {
-        return members.user(settings.user(1000))
+        CustomStack member = members.user(settings.user(1000))
                 .readOnlyRoot()
                 .data("/var/lib/etcd")
                 .port("etcd-client", 2379)
@@ -164,6 +169,47 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                 .startup(Probe.http("etcd-metrics", "/readyz").failures(90))
                 .readiness(Probe.http("etcd-metrics", "/readyz"))
                 .liveness(Probe.http("etcd-metrics", "/livez").failures(6));
+        for (String flag : corruptionChecks(settings)) {
+            member = member.arg(flag);
+        }
+        return member;
+    }
+
+    /**
+     * A member compares its hash with the others' at its start, and the leader compares all periodically. etcd exits on an unknown
+     * flag and on an option that is set twice, so an image without a version and the user's own variables get none. Source:
+     * etcd-io/etcd server/embed/config.go.
+     */
+    private static List<String> corruptionChecks(Settings settings) {
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        if (version == null) {
+            return List.of();
+        }
+        boolean hasFeatureGates = version.isAtLeast(Version.of(3, 6, 0));
+        List<String> flags = new ArrayList<>();
+        if (!hasVariable(settings, "ETCD_FEATURE_GATES")
+                && !hasVariable(settings, "ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK")) {
+            flags.add(
+                    hasFeatureGates
+                            ? "--feature-gates=InitialCorruptCheck=true"
+                            : "--experimental-initial-corrupt-check=true");
+        }
+        if (!hasVariable(settings, "ETCD_CORRUPT_CHECK_TIME")
+                && !hasVariable(settings, "ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME")) {
+            flags.add(hasFeatureGates ? "--corrupt-check-time=10m" : "--experimental-corrupt-check-time=10m");
+        }
+        return flags;
+    }
+
+    private static boolean hasVariable(Settings settings, String name) {
+        for (Setting<Env> setting : settings.envSettings()) {
+            Env variable = setting.value();
+            if (variable != null && variable.name().equals(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

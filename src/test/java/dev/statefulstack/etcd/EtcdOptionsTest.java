@@ -1,0 +1,46 @@
+package dev.statefulstack.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.Changes;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Change;
+import dev.statefulstack.change.Snapshot;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** etcd's corruption checks, and the note about {@code .founded()}. */
+class EtcdOptionsTest {
+    private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("production");
+
+    @Test
+    void theFlagsFitTheVersion() {
+        assertThat(ETCD.yaml()).contains("InitialCorruptCheck=true").doesNotContain("--experimental");
+        assertThat(ETCD.image("quay.io/coreos/etcd:v3.5.32").yaml())
+                .contains("--experimental-initial-corrupt-check=true", "--experimental-corrupt-check-time=10m")
+                .doesNotContain("--feature-gates");
+    }
+
+    @Test
+    void aVariableReplacesItsFlag() {
+        assertThat(ETCD.env("ETCD_FEATURE_GATES", "CompactHashCheck=true").yaml())
+                .contains("--corrupt-check-time")
+                .doesNotContain("--feature-gates");
+        assertThat(ETCD.env("ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME", "1h").yaml())
+                .doesNotContain("--corrupt-check-time");
+    }
+
+    @Test
+    void planAsksForFoundedOnceTheClusterRuns() {
+        assertThat(plan(3, ETCD).hint()).contains("StatefulSet production/etcd is running: add .founded()");
+        assertThat(plan(1, ETCD).hint()).isEmpty();
+        assertThat(plan(3, ETCD.founded()).hint()).isEmpty();
+    }
+
+    private static Change plan(int ready, EtcdStack now) {
+        String kind = "kind: StatefulSet\n";
+        String applied = ETCD.yaml();
+        String stored = applied.replace(kind, kind + "status: {readyReplicas: " + ready + "}\n");
+        return Changes.between(Snapshot.ofCluster(List.of(stored)), Snapshot.ofText("etcd.yaml", now.yaml()));
+    }
+}
