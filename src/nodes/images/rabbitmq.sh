@@ -1,5 +1,6 @@
 # RabbitMQ of Debian. A suite keeps only its newest version, so no more of it can be fixed.
-debian server sid 'rabbitmq-server=4.*'
+# The published image's base is Ubuntu, which has perl-base.
+debian server sid 'rabbitmq-server=4.*' perl-base
 scripts server rabbitmq
 user server rabbitmq 999 /var/lib/rabbitmq
 # Source: docker-library/rabbitmq 4.2/ubuntu/Dockerfile.

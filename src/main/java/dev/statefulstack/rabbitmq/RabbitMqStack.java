@@ -7,6 +7,7 @@ import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.plan.BootstrapGate;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Env;
@@ -17,6 +18,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
 import dev.statefulstack.stack.InvalidStackException;
@@ -196,11 +198,23 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected Plan complete(Plan members, Settings settings) {
         Env.SecretKey tls = settings.options().find(TLS);
-        Plan nodes = members.withPeerPorts(new RabbitMqConfig(settings).streamReplication());
+        Plan nodes = gate(tls == null ? 5672 : AMQPS)
+                .applyTo(members)
+                .withPeerPorts(new RabbitMqConfig(settings).streamReplication());
         return tls == null
                 ? nodes
                 : nodes.withCertificates(List.of(settings.certificate(
                         tls.secret(), certificateNames(settings), EnumSet.of(Certificate.Need.ISSUER))));
+    }
+
+    /** A node has a directory with its name, and opens the AMQP port only after it has joined. */
+    private static BootstrapGate gate(int amqp) {
+        return new BootstrapGate(
+                "compgen -G \"$volume/*@*/\" >/dev/null",
+                "cluster-rpc",
+                "is_open 127.0.0.1 " + amqp + " || is_open \"${RABBITMQ_NODENAME#*@}\" " + amqp,
+                true,
+                Template.load("rabbitmq/recover.sh").fill());
     }
 
     @Override
@@ -265,6 +279,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         CustomStack node = members.user(settings.user(999))
                 // Below it, each node has a folder with its full name.
                 .data(isTakenOver(options) ? FOLDER_OF_CHART : RabbitMq.HOME + "/mnesia")
+                // The image's own, which the bootstrap gate has to name.
+                .command("docker-entrypoint.sh", "rabbitmq-server")
                 .port(amqp, tls == null ? 5672 : AMQPS)
                 .port(MANAGEMENT, tls == null ? 15672 : MANAGEMENT_TLS)
                 .port("epmd", 4369, Port.Role.PEER)

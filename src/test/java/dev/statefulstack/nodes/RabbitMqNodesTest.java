@@ -60,9 +60,30 @@ class RabbitMqNodesTest {
         }
     }
 
+    @Test
+    @Tag("release")
+    void severeFailures() throws IOException {
+        try (Scenario scenario = new Scenario("rabbitmq")) {
+            RabbitMqStack small = THREE.storage("1Gi");
+            Failures failures = new Failures(scenario, "rabbitmq");
+            failures.useDisksThatCanFill("1Gi");
+            start(scenario, small.yaml());
+            // The disk alarm needs no further writes.
+            failures.allVolumesFull(() -> {});
+            failures.twoDisksLost();
+            failures.twoDisksLostEmptyPairFirst();
+            failures.badChangeAndRevert(
+                    small.config("load_definitions", "/missing.json").yaml(), small.yaml());
+        }
+    }
+
     private static void start(Scenario scenario) throws IOException {
+        start(scenario, Golden.read("rabbitmq", "three-nodes"));
+    }
+
+    private static void start(Scenario scenario, String yaml) throws IOException {
         scenario.type(Pages.block("rabbitmq", "create secret"));
-        scenario.start(Golden.read("rabbitmq", "three-nodes"));
+        scenario.start(yaml);
         String uri =
                 "amqp://admin:" + scenario.secret("rabbitmq", "password") + "@rabbitmq.production.svc.cluster.local";
         Client client = scenario.client("amqp");
