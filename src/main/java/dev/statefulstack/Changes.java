@@ -1,9 +1,9 @@
 package dev.statefulstack;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.systems.Systems;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

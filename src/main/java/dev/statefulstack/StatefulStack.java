@@ -1,6 +1,7 @@
 package dev.statefulstack;
 
 import dev.statefulstack.cassandra.CassandraStack;
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.deployment.DeploymentStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
@@ -9,7 +10,6 @@ import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
-import dev.statefulstack.systems.Systems;
 import dev.statefulstack.valkey.ValkeyStack;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 

@@ -42,7 +42,7 @@ class ArchitectureTest {
             "maven",
             "lint",
             "system",
-            "systems",
+            "catalog",
             "custom",
             "adopt",
             "command");
@@ -126,7 +126,7 @@ class ArchitectureTest {
             "command",
             "command",
             "adopt",
-            "systems",
+            "catalog",
             "project",
             "script",
             "lint",

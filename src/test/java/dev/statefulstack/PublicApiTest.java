@@ -3,6 +3,7 @@ package dev.statefulstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
@@ -10,7 +11,6 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.script.Scripts;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.StackProvider;
-import dev.statefulstack.systems.Systems;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package dev.statefulstack.benchmark;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.doctor.Doctor;
-import dev.statefulstack.systems.Systems;
+import dev.statefulstack.catalog.Systems;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,5 +1,6 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Program;
 import dev.statefulstack.change.Snapshot;
@@ -11,7 +12,6 @@ import dev.statefulstack.doctor.Question;
 import dev.statefulstack.files.FileNames;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.redact.Redactor;
-import dev.statefulstack.systems.Systems;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;

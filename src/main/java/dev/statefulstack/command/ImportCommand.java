@@ -1,10 +1,10 @@
 package dev.statefulstack.command;
 
 import dev.statefulstack.adopt.Adoption;
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
-import dev.statefulstack.systems.Systems;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.project.NewProject;
 import dev.statefulstack.script.Problem;
-import dev.statefulstack.systems.Systems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;

@@ -1,12 +1,12 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.files.FileNames;
 import dev.statefulstack.files.OutputFolder;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
-import dev.statefulstack.systems.Systems;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
@@ -10,7 +11,6 @@ import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.project.Layout;
 import dev.statefulstack.project.Project;
 import dev.statefulstack.project.WrittenFiles;
-import dev.statefulstack.systems.Systems;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

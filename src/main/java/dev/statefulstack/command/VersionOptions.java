@@ -1,5 +1,6 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Snapshot;
@@ -11,7 +12,6 @@ import dev.statefulstack.project.Progress;
 import dev.statefulstack.project.Project;
 import dev.statefulstack.project.WrittenFiles;
 import dev.statefulstack.script.Problem;
-import dev.statefulstack.systems.Systems;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.catalog.Systems.Known;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
@@ -15,7 +16,6 @@ import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
-import dev.statefulstack.systems.Systems.Known;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,8 +3,8 @@ package dev.statefulstack.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.lint.Lint;
-import dev.statefulstack.systems.Systems;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

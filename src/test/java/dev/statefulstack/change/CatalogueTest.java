@@ -3,9 +3,9 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.systems.Systems;
 import dev.statefulstack.tree.Position;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package dev.statefulstack.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.AnyStack;
-import dev.statefulstack.systems.Systems;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

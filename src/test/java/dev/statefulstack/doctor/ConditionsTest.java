@@ -11,8 +11,8 @@ import static dev.statefulstack.doctor.States.state;
 import static dev.statefulstack.doctor.States.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.systems.Systems;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

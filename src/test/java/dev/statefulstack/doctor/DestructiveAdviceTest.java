@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Advice;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.systems.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

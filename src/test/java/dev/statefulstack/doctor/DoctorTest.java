@@ -2,8 +2,8 @@ package dev.statefulstack.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.systems.Systems;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

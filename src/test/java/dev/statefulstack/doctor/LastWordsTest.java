@@ -2,8 +2,8 @@ package dev.statefulstack.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Ending;
-import dev.statefulstack.systems.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

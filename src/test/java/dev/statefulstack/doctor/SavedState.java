@@ -1,8 +1,8 @@
 package dev.statefulstack.doctor;
 
+import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Diagnostics;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.systems.Systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

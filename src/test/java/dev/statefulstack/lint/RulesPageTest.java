@@ -3,10 +3,10 @@ package dev.statefulstack.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.catalog.Systems;
+import dev.statefulstack.catalog.Systems.Known;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.systems.Systems;
-import dev.statefulstack.systems.Systems.Known;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

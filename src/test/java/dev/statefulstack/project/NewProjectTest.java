@@ -3,7 +3,7 @@ package dev.statefulstack.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
-import dev.statefulstack.systems.Systems;
+import dev.statefulstack.catalog.Systems;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

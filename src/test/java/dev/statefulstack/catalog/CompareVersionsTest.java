@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

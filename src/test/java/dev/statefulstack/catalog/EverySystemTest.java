@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.adopt.Adoption;
+import dev.statefulstack.catalog.Systems.Known;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.check.Rule;
@@ -14,7 +15,6 @@ import dev.statefulstack.lint.Lint;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
-import dev.statefulstack.systems.Systems.Known;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ class EverySystemTest {
     @Test
     void noOtherPackageKnowsASystemByItsName() throws IOException {
         // redact knows the URL schemes, client programs and user names in which any software writes passwords.
-        List<String> rooms = new ArrayList<>(List.of("systems", "redact"));
+        List<String> rooms = new ArrayList<>(List.of("catalog", "redact"));
         List<String> names = new ArrayList<>();
         for (Known system : Systems.WITH_STACKS) {
             String type = system.stack().apply("x").getClass().getPackageName();

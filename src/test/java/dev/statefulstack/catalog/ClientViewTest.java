@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import static dev.statefulstack.Resources.env;
 import static org.assertj.core.api.Assertions.assertThat;

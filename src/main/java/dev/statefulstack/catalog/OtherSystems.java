@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import dev.statefulstack.system.SystemSpec;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.cassandra.Cassandra;

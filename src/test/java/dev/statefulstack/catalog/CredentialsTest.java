@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -293,7 +293,7 @@ class CredentialsTest {
 
     @Test
     void everyOptionThatTakesASecretIsCalled() throws IOException {
-        String test = Files.readString(Path.of("src/test/java/dev/statefulstack/systems/CredentialsTest.java"));
+        String test = Files.readString(Path.of("src/test/java/dev/statefulstack/catalog/CredentialsTest.java"));
         Pattern option = Pattern.compile("public \\w+ (\\w+)\\([^)]*String secret\\b");
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(path -> path.toString().matches(".*(Stack|Base)\\.java"))

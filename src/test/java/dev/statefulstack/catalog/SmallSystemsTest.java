@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import static dev.statefulstack.BadInput.error;
 import static dev.statefulstack.BadInput.info;

@@ -1,4 +1,4 @@
-package dev.statefulstack.systems;
+package dev.statefulstack.catalog;
 
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.system.SystemSpec;
