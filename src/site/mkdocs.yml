@@ -1,4 +1,4 @@
-# The site of the pages in src/doc: src/site/build.sh makes it. Nothing is loaded from outside.
+# src/site/build.sh builds this site from src/doc. The site loads nothing from other hosts.
 site_name: statefulstack
 site_description: Stateful systems on Kubernetes, in typed Java
 docs_dir: ../doc
@@ -43,7 +43,7 @@ markdown_extensions:
           class: mermaid
           format: !!python/name:pymdownx.superfences.fence_code_format
 
-# Material loads Mermaid from the internet unless a page has it already.
+# Material loads Mermaid from the internet unless the page has already loaded it.
 extra_javascript:
   - assets/mermaid.min.js
 extra_css:
@@ -56,52 +56,46 @@ validation:
   anchors: warn
 
 nav:
-  - Start: README.md
-  - First steps:
-      - Why: why.md
+  - Overview: README.md
+  - Tutorial:
+      - Concepts: concepts.md
       - Install: install.md
-      - Five minutes: five-minutes.md
-      - Your first pull request: pull-request.md
-      - Check every pull request: ci.md
-      - Check what you have: check-what-you-have.md
-      - Before production: before-production.md
-      - Monitoring: monitoring.md
-      - Day 90: day-90.md
+      - Quickstart: quickstart.md
+      - Why statefulstack: why.md
+  - How-to:
+      - Prepare for production: production-checklist.md
+      - Review changes with plan: plan.md
+      - Set up CI and GitOps: ci.md
+      - Lint existing manifests: lint.md
+      - Configure environments: environment.md
+      - Secure a stack: security.md
       - Rotate credentials: credentials.md
+      - Monitor: monitoring.md
+      - Day-2 operations: day-2-operations.md
+      - Troubleshoot with doctor: doctor.md
+      - Migrate: migration.md
       - Upgrade statefulstack: upgrade.md
-      - Find out why it does not work: doctor.md
-  - Move from Bitnami's charts:
-      - All systems: from-bitnami.md
-      - Kafka: from-bitnami-kafka.md
-      - Cassandra: from-bitnami-cassandra.md
-      - Elasticsearch: from-bitnami-elasticsearch.md
-      - ZooKeeper: from-bitnami-zookeeper.md
-      - etcd: from-bitnami-etcd.md
-      - PostgreSQL: from-bitnami-postgresql.md
-      - RabbitMQ: from-bitnami-rabbitmq.md
-      - Valkey and Redis: from-bitnami-valkey.md
+      - Uninstall a stack: uninstall.md
+      - Build with Gradle: gradle.md
+      - Build with Kotlin: kotlin.md
   - Systems:
       - Kafka: kafka.md
+      - PostgreSQL: postgresql.md
+      - RabbitMQ: rabbitmq.md
+      - Valkey and Redis: valkey.md
       - Cassandra: cassandra.md
       - Elasticsearch: elasticsearch.md
       - ZooKeeper: zookeeper.md
       - etcd: etcd.md
-      - PostgreSQL: postgresql.md
-      - RabbitMQ: rabbitmq.md
-      - Valkey and Redis: valkey.md
-      - Any other system: any-system.md
+      - Custom systems: custom-systems.md
       - gRPC services: grpc.md
-  - Look things up:
-      - Reference: reference.md
-      - What all stacks share: environment.md
-      - Gradle: gradle.md
-      - Kotlin: kotlin.md
+  - Reference:
+      - API, Maven goals and commands: reference.md
       - Rules: rules.md
-      - A cluster that runs already: running-cluster.md
       - Server settings: settings.md
-      - Secrets in output: secrets.md
-      - Versions and trust: versions.md
-      - Proof: proof.md
-      - Speed: speed.md
-      - Contribute: contributing.md
+      - Redaction: redaction.md
+      - Versions and compatibility: versions.md
+      - Testing: testing.md
+      - Performance: performance.md
+      - Contributing: contributing.md
       - Add a system: add-a-system.md

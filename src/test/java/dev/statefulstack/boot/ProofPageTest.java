@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The pages that name tests: against the mistakes, what finds them, and the tests. */
 class ProofPageTest {
-    private static final Path PAGE = Path.of("src/doc/proof.md");
-    private static final Path DAY_90 = Path.of("src/doc/day-90.md");
+    private static final Path PAGE = Path.of("src/doc/testing.md");
+    private static final Path DAY_90 = Path.of("src/doc/day-2-operations.md");
 
     static List<Mistake> mistakes() {
         return Mistakes.all();

@@ -29,14 +29,14 @@ class KafkaNodesTest {
                     .containsPattern("metadata.version.*FinalizedVersionLevel: 4.4")
                     .containsPattern("share.version.*FinalizedVersionLevel: [1-9]")
                     .containsPattern("kraft.version.*FinalizedVersionLevel: 0");
-            scenario.type(Pages.block("day-90", "availableReplicas"));
+            scenario.type(Pages.block("day-2-operations", "availableReplicas"));
             scenario.deleteByForce("kafka-2");
             scenario.drainNodeOf("kafka-1");
             scenario.loseDisk("kafka-0");
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             scenario.eventually(
                     "no replica lags",
-                    () -> assertThat(scenario.type(Pages.block("day-90", "--under-replicated")))
+                    () -> assertThat(scenario.type(Pages.block("day-2-operations", "--under-replicated")))
                             .isEmpty());
             // A log that grows in a scratch directory would get the broker evicted.
             assertThat(scenario.type(IN_FIRST + "ls /opt/kafka/logs").lines())
@@ -140,7 +140,7 @@ class KafkaNodesTest {
                     "the new certificate is in the pod",
                     () -> scenario.type(
                             "kubectl -n production exec kafka-broker-100 -c kafka -- cat /etc/statefulstack/tls/client/tls.crt | cmp - tls.crt"));
-            scenario.type(Pages.block("day-90", "create job") + jobsEnd);
+            scenario.type(Pages.block("day-2-operations", "create job") + jobsEnd);
             scenario.awaitCertificate("kafka-broker-100", 9092);
         }
     }

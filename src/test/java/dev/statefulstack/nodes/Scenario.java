@@ -207,7 +207,7 @@ public final class Scenario implements AutoCloseable {
         // On a small machine the other nodes have no room, and the pod waits until its own is back.
         expecting("no node takes it: .* unschedulable").stage("a node is drained", () -> {
             try {
-                type(Pages.block("day-90", "kubectl drain").replace("NODE", node));
+                type(Pages.block("day-2-operations", "kubectl drain").replace("NODE", node));
             } finally {
                 type("kubectl uncordon " + node);
             }
@@ -220,7 +220,7 @@ public final class Scenario implements AutoCloseable {
 
     /** The commands of Day 90, as a part of a stage. */
     public void deleteDisk(String pod) {
-        type(Pages.block("day-90", "delete pvc").replace("cassandra-1", pod));
+        type(Pages.block("day-2-operations", "delete pvc").replace("cassandra-1", pod));
     }
 
     /** Goes to other manifests by the steps of {@code plan --live}, word by word. */
