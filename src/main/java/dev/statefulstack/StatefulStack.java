@@ -14,7 +14,8 @@ import dev.statefulstack.valkey.ValkeyStack;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 
 /**
- * Where stacks begin.
+ * The entry point: creates stacks. A stack describes one deployment of a system, such as a Kafka cluster, and generates its Kubernetes
+ * manifests. Stacks are immutable, so each option returns a modified copy.
  *
  * <pre>
  * {@code System.out.print(StatefulStack.kafka("kafka").namespace("production").replicas(3).yaml());
@@ -24,64 +25,65 @@ public final class StatefulStack {
     private StatefulStack() {}
 
     /**
-     * Rules for anybody's YAML, the same that the stacks here are held to: files, folders with all that ends in .yaml,
-     * .yml or .json, and patterns. Nothing is read before {@link Lint#run}.
+     * Creates a linter that checks any Kubernetes manifests against the same rules as stacks. No file is read until {@link Lint#run}.
+     *
+     * @param paths files, glob patterns, or directories, which are searched for {@code .yaml}, {@code .yml} and {@code .json} files
      */
     public static Lint lint(String... paths) {
         return Systems.lint(paths);
     }
 
-    /** An Apache Kafka cluster. The name is that of the client Service and the StatefulSet. */
+    /** Creates an Apache Kafka cluster in KRaft mode. The client Service and the StatefulSet get this name. */
     public static KafkaStack kafka(String name) {
         return KafkaStack.named(name);
     }
 
-    /** An Apache Cassandra cluster. The name is that of the client Service and the StatefulSet, unless it has racks. */
+    /** Creates an Apache Cassandra cluster. The client Service gets this name, and so does the StatefulSet unless you add racks. */
     public static CassandraStack cassandra(String name) {
         return CassandraStack.named(name);
     }
 
-    /** An Elasticsearch cluster. The name is that of the client Service. */
+    /** Creates an Elasticsearch cluster. The client Service gets this name. */
     public static ElasticsearchStack elasticsearch(String name) {
         return ElasticsearchStack.named(name);
     }
 
-    /** An Apache ZooKeeper ensemble. The name is that of the client Service and the StatefulSet. */
+    /** Creates an Apache ZooKeeper ensemble. The client Service and the StatefulSet get this name. */
     public static ZooKeeperStack zookeeper(String name) {
         return ZooKeeperStack.named(name);
     }
 
-    /** An etcd cluster. The name is that of the client Service and the StatefulSet. */
+    /** Creates an etcd cluster. The client Service and the StatefulSet get this name. */
     public static EtcdStack etcd(String name) {
         return EtcdStack.named(name);
     }
 
-    /** A RabbitMQ cluster. The name is that of the client Service and the StatefulSet. */
+    /** Creates a RabbitMQ cluster. The client Service and the StatefulSet get this name. */
     public static RabbitMqStack rabbitmq(String name) {
         return RabbitMqStack.named(name);
     }
 
-    /** PostgreSQL with replicas and failover. The name is that of the primary's Service and the StatefulSet. */
+    /** Creates a PostgreSQL cluster with replicas and automatic failover. The primary's Service and the StatefulSet get this name. */
     public static PostgreSqlStack postgresql(String name) {
         return PostgreSqlStack.named(name);
     }
 
-    /** A Valkey: a primary and replicas, with Sentinels that replace a lost primary. */
+    /** Creates a Valkey primary with replicas, and Sentinels for automatic failover. */
     public static ValkeyStack valkey(String name) {
         return ValkeyStack.named(name);
     }
 
-    /** A Redis: a primary and replicas, with Sentinels that replace a lost primary. */
+    /** Creates a Redis primary with replicas, and Sentinels for automatic failover. */
     public static ValkeyStack redis(String name) {
         return ValkeyStack.redis(name);
     }
 
-    /** Any other system with members that keep names and numbers. Say its image and a port. */
+    /** Creates a StatefulSet and its Services for any other system. You must set an image and a port. */
     public static CustomStack of(String name) {
         return CustomStack.named(name, Systems.checks());
     }
 
-    /** Pods without names of their own, among which clients choose by DNS, as gRPC clients do. Say image and port. */
+    /** Creates a Deployment with a headless Service, for client-side load balancing as in gRPC. You must set an image and a port. */
     public static DeploymentStack headlessDeployment(String name) {
         return DeploymentStack.named(name);
     }

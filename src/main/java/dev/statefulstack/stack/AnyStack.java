@@ -6,69 +6,69 @@ import dev.statefulstack.plan.DnsRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
-/** A stack of any system: what can be asked of each of them. */
+/** The outputs of any stack. A stack describes one deployment of a system, such as a Kafka cluster, and generates its manifests. */
 public interface AnyStack {
-    /** The name of the stack, which is also the name of its file. */
+    /** Returns the stack's name, which is also the name of its output file. */
     String name();
 
-    /** The namespace of its objects. */
+    /** Returns the namespace of the stack's objects. */
     String namespace();
 
     /**
-     * All manifests as one YAML text, ready for {@code kubectl apply -f -}.
+     * Returns all manifests as one YAML string, ready for {@code kubectl apply -f -}.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     default String yaml() {
         return manifests().yaml();
     }
 
     /**
-     * The manifests as named files.
+     * Returns the validated manifests, which you can write as one file per object.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     Manifests manifests();
 
     /**
-     * The manifests as fabric8's objects. Each call creates new ones.
+     * Returns the manifests as fabric8 model objects. Each call creates new objects.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     List<HasMetadata> resources();
 
-    /** Everything that is wrong or risky. It never throws, whatever the options are. */
+    /** Returns all findings: errors, warnings and infos about the stack. Invalid options are reported here, and do not throw. */
     List<Finding> findings();
 
     /**
-     * The names that the cluster's DNS will answer once the stack runs.
+     * Returns the DNS records that exist in the Kubernetes cluster while the stack runs.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     List<DnsRecord> dns();
 
     /**
-     * What must exist before the first apply. See {@link Manifests#requirements()}.
+     * Returns the prerequisites that must exist before the first apply. See {@link Manifests#requirements()}.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     default List<Requirement> requirements() {
         return manifests().requirements();
     }
 
     /**
-     * A picture of the stack for Mermaid: its Services, sets and pods, and who may call them.
+     * Returns a Mermaid diagram of the stack's Services, workloads and pods, and of the clients that can connect to them.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     default String diagram() {
         return manifests().diagram();
     }
 
     /**
-     * How clients in the cluster reach this stack, for a variable of another one.
+     * Returns the connection details for clients in the Kubernetes cluster: address, protocol, CA certificate and credentials.
      *
-     * @throws InvalidStackException if there is a finding of severity error, or no port for clients
+     * @throws InvalidStackException if the stack has an error finding, or no client port
      */
     ClientView clientView();
 }

@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -14,24 +15,26 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stacks that live side by side, in one cluster as a rule. Stacks of one environment are checked together; those of two
- * may have the same names. Each named environment has a folder of its own.
+ * A group of stacks that are deployed together, usually to one Kubernetes cluster. The stacks of an environment are validated
+ * together. Stacks in different environments can have the same name. Each named environment is written to a separate directory.
  *
- * <p>What is said here holds for all stacks; where a stack says something else, its own word wins. Every call returns a changed
- * copy. A stack knows nothing of its environment: {@code stack.yaml()} has only what the stack says itself.
+ * <p>Environment settings apply to all its stacks, and stack settings override them. They take effect only in this environment's
+ * output, such as {@link #yaml()}: {@code stack.yaml()} ignores them.
+ *
+ * <p>An environment is immutable: each option returns a modified copy.
  */
 @CheckReturnValue
 public final class Environment {
-    /** Between the parts of a name such as {@code eu/production}. */
+    /** Separates the segments of a name such as {@code eu/production}. */
     private static final String SEPARATOR = "/";
 
-    /** No part may be hidden, mean the folder above, or end in a way that Windows drops. */
+    /** Rejects hidden directories, {@code ..}, and trailing characters that Windows drops. */
     private static final Pattern FOLDER = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9._-]*[A-Za-z0-9])?");
 
     private final String name;
     private final List<AnyStack> stacks;
 
-    /** What is said of all stacks. */
+    /** The options that apply to all stacks. */
     private final Options shared;
 
     private final List<OwnObject> own;
@@ -43,38 +46,38 @@ public final class Environment {
         this.own = List.copyOf(own);
     }
 
-    /** See {@link #of(String, Collection)}. */
+    /** Creates a named environment. See {@link #of(String, Collection)}. */
     public static Environment of(String name, AnyStack... stacks) {
         return of(name, Arrays.asList(stacks));
     }
 
     /**
-     * A named environment.
+     * Creates a named environment.
      *
-     * @param name becomes the name of a folder, or with slashes of several: letters, digits, dots, dashes and
-     *     underscores, beginning and ending with a letter or a digit
-     * @throws IllegalArgumentException if the name is anything else
+     * @param name the output directory, such as {@code production} or {@code eu/production}. Each segment consists of letters, digits,
+     *     dots, dashes and underscores, and starts and ends with a letter or digit
+     * @throws IllegalArgumentException if the name is invalid
      * @throws NullPointerException if a stack is null
      */
     public static Environment of(String name, Collection<? extends AnyStack> stacks) {
         for (String part : name.split(SEPARATOR, -1)) {
             if (!FOLDER.matcher(part).matches()) {
                 throw new IllegalArgumentException(
-                        "'" + name + "' cannot be the name of an environment, because '" + part
-                                + "' cannot be that of its folder: use letters, digits, dots, dashes and underscores, and a"
-                                + " letter or digit at both ends");
+                        "'" + name + "' is not a valid environment name, because '" + part
+                                + "' is not a valid directory name: use letters, digits, dots, dashes and underscores, and start and"
+                                + " end with a letter or digit");
             }
         }
         return checked(name, stacks);
     }
 
-    /** See {@link #only(Collection)}. */
+    /** Creates an unnamed environment. See {@link #only(Collection)}. */
     public static Environment only(AnyStack... stacks) {
         return only(Arrays.asList(stacks));
     }
 
     /**
-     * The environment of a repository that has only one. It has no name, and its files no folder of their own.
+     * Creates an unnamed environment, for a repository that has only one. Its files are written directly to the output directory.
      *
      * @throws NullPointerException if a stack is null
      */
@@ -84,93 +87,93 @@ public final class Environment {
 
     private static Environment checked(String name, Collection<? extends AnyStack> stacks) {
         for (AnyStack stack : stacks) {
-            Objects.requireNonNull(stack, () -> "one of the stacks of the environment '" + name + "' is null");
+            Objects.requireNonNull(stack, () -> "a stack of the environment '" + name + "' is null");
         }
         return new Environment(name, stacks, Options.shared(), List.of());
     }
 
-    // ---- what holds for all stacks
+    // ---- options for all stacks
 
     /**
-     * Lets nodes pull from this registry what public ones have: {@code harbor.example.com/hub/library/cassandra:5.0.9} in
-     * place of {@code cassandra:5.0.9}. Images of other registries stay as they are.
+     * Pulls public images through this registry mirror, for example in an air-gapped cluster: {@code cassandra:5.0.9} becomes
+     * {@code harbor.example.com/hub/library/cassandra:5.0.9}. Images from other registries are unchanged.
      *
-     * @param mirror a host, with a path if it has one
+     * @param mirror a registry host with an optional path, such as {@code harbor.example.com/hub}
      */
     public Environment registry(String mirror) {
         return with(shared.set(Common.REGISTRY, mirror, CallSite.ofUser(), mirror));
     }
 
     /**
-     * Lets nodes pull from another registry what this one has. May be called for several.
+     * Pulls the images of one registry through a mirror. Call it once for each registry.
      *
-     * @param host such as {@code quay.io}, or {@code docker.io} for images without a host; Docker Hub's other host names
-     *     mean the same. A host that no image comes from gets a warning
-     * @param mirror a host, with a path if it has one
+     * @param host the registry to replace, such as {@code quay.io}. Use {@code docker.io}, or another Docker Hub host name, for images
+     *     without a host. A host that no image uses causes a warning
+     * @param mirror a registry host with an optional path
      */
     public Environment registry(String host, String mirror) {
         return put(Common.SINGLE_REGISTRY, StackBase.entry(host, mirror), host, mirror);
     }
 
-    /** Adds a Secret with the credentials of the registry. It must be in the namespace of each stack. */
+    /** Adds an image pull Secret to all pods. The Secret must exist in the namespace of each stack. */
     public Environment pullSecret(String secret) {
         return put(Common.PULL_SECRET, secret, secret);
     }
 
-    /** Adds a label to every object of the stacks and to all pods, those of Jobs too. A changed one replaces the pods. */
+    /** Adds a label to all objects and pods of the stacks, including Job pods. Changing it restarts the pods. */
     public Environment label(String key, String value) {
         return put(Common.LABEL, StackBase.entry(key, value), key, value);
     }
 
-    /** Adds an annotation to every object of the stacks, not to the pods. */
+    /** Adds an annotation to all objects of the stacks, but not to their pods. */
     public Environment annotation(String key, String value) {
         return put(Common.ANNOTATION, StackBase.entry(key, value), key, value);
     }
 
-    /** Adds an annotation to the pods, those of Jobs too. A changed one replaces the pods. */
+    /** Adds an annotation to all pods, including Job pods. Changing it restarts the pods. */
     public Environment podAnnotation(String key, String value) {
         return put(Common.POD_ANNOTATION, StackBase.entry(key, value), key, value);
     }
 
-    /** Runs all pods only on nodes with this label. May be called for several labels. */
+    /** Schedules all pods only on Kubernetes nodes with this label. Call it once for each label. */
     public Environment nodeSelector(String key, String value) {
         return put(Common.NODE_SELECTOR, StackBase.entry(key, value), key, value);
     }
 
-    /** Lets all pods run on nodes with this taint, whatever its value. */
+    /** Adds a toleration to all pods for the taint with this key and any value. */
     public Environment toleration(String key, Toleration.Effect effect) {
         Toleration toleration = key == null || effect == null ? null : new Toleration(key, null, effect);
         return with(shared.add(Common.TOLERATION, toleration, CallSite.ofUser(), key, effect));
     }
 
-    /** Lets all pods run on nodes with this taint. */
+    /** Adds a toleration to all pods for the taint with this key and value. */
     public Environment toleration(String key, String value, Toleration.Effect effect) {
         Toleration toleration =
                 key == null || value == null || effect == null ? null : new Toleration(key, value, effect);
         return with(shared.add(Common.TOLERATION, toleration, CallSite.ofUser(), key, value, effect));
     }
 
-    /** Sets the priority class of all pods. */
+    /** Sets the PriorityClass of all pods. */
     public Environment priorityClass(String name) {
         return with(shared.set(Common.PRIORITY_CLASS, name, CallSite.ofUser(), name));
     }
 
-    /** Sets the storage class of all volumes. Default: the cluster's default class. */
+    /** Sets the StorageClass of all PersistentVolumeClaims (PVCs). Default: the Kubernetes cluster's default StorageClass. */
     public Environment storageClass(String name) {
         return with(shared.set(Common.STORAGE_CLASS, name, CallSite.ofUser(), name));
     }
 
-    /** Sets the oldest Kubernetes version that the manifests must work on, such as {@code 1.30}. */
+    /** Sets the oldest Kubernetes version that the manifests must support, such as {@code 1.30}. */
     public Environment kubernetesVersion(String version) {
         return with(shared.set(Common.KUBERNETES_VERSION, version, CallSite.ofUser(), version));
     }
 
-    /** Leaves users and groups out of all pods: OpenShift gives each namespace its own, and refuses others. */
+    /** Omits user and group IDs from all pods. OpenShift assigns each namespace a range of IDs, and rejects pods that use others. */
     public Environment openShift() {
         return with(shared.set(Common.OPEN_SHIFT, true, CallSite.ofUser()));
     }
 
-    /** Adds metrics, alerts and a dashboard to every stack. */
+    /** Adds Prometheus metrics, alerts and a Grafana dashboard to every stack. */
     public Environment monitoring(Prometheus prometheus) {
         return with(shared.set(Common.MONITORING, Common.monitoring(prometheus), CallSite.ofUser(), prometheus));
     }
@@ -183,13 +186,13 @@ public final class Environment {
         return new Environment(name, stacks, changed, own);
     }
 
-    // ---- objects that no stack makes
+    // ---- custom objects
 
     /**
-     * Adds objects of your own. They are written as they are, and checked with all others. One without a namespace gets that of
-     * the stacks.
+     * Adds custom Kubernetes objects. They are written unchanged, and validated together with the stacks. An object without a
+     * namespace gets the namespace of the stacks.
      *
-     * @throws NullPointerException if one is null
+     * @throws NullPointerException if an object is null
      */
     public Environment with(HasMetadata... objects) {
         CallSite line = CallSite.ofUser();
@@ -197,16 +200,16 @@ public final class Environment {
         for (HasMetadata object : objects) {
             more.add(OwnObject.of(
                     Objects.requireNonNull(
-                            object, () -> "one of the objects of the environment '" + name + "' is null"),
+                            object, () -> "an object of the environment '" + name + "' is null"),
                     line));
         }
         return new Environment(name, stacks, shared, more);
     }
 
     /**
-     * Adds objects of your own, written in YAML: one, or several with {@code ---} between them.
+     * Adds custom Kubernetes objects from YAML. Separate several documents with {@code ---}.
      *
-     * <p>The items of a {@code List} are written as single objects. A document that cannot be written is an error.
+     * <p>The items of a {@code List} are written as separate objects. An invalid document is reported as an error finding.
      */
     public Environment with(String yaml) {
         List<OwnObject> more = new ArrayList<>(own);
@@ -214,14 +217,13 @@ public final class Environment {
         return new Environment(name, stacks, shared, more);
     }
 
-    // ---- answers
-
-    /** Empty for the only one. */
+    // ---- outputs
+    /** Returns the name, or an empty string for an {@linkplain #only(Collection) unnamed} environment. */
     public String name() {
         return name;
     }
 
-    /** Your own objects, and behind them the stacks with all that is said of the environment. */
+    /** Returns the custom objects, followed by the stacks with the environment's settings applied. */
     public List<AnyStack> stacks() {
         if (shared.isEmpty() && own.isEmpty()) {
             return Collections.unmodifiableList(ConfigReaders.withCopies(stacks));
@@ -230,34 +232,34 @@ public final class Environment {
         for (AnyStack stack : ConfigReaders.withCopies(stacks, own)) {
             made.add(stack instanceof StackBase<?> ours ? ours.within(shared) : stack);
         }
-        // First, because a namespace may be among them.
+        // Custom objects come first, because they can include a Namespace.
         List<AnyStack> all = new ArrayList<>(OwnObjects.of(own, made));
         all.addAll(made);
         return Collections.unmodifiableList(all);
     }
 
     /**
-     * The manifests of all stacks, checked together.
+     * Returns the manifests of all stacks, validated together.
      *
-     * @throws InvalidStackException with the errors of all stacks and of their combination
+     * @throws InvalidStackException if a stack has errors, or if stacks conflict with each other
      */
     public Manifests manifests() {
         return Manifests.of(stacks());
     }
 
-    /** All manifests as one YAML text, which is what a test of a platform repository compares. See {@link #manifests}. */
+    /** Returns all manifests as one YAML string, for example for a snapshot test. See {@link #manifests}. */
     public String yaml() {
         return manifests().yaml();
     }
 
-    /** What must exist before the first apply of any of them. See {@link Manifests#requirements()}. */
+    /** Returns the prerequisites that must exist before the first apply. See {@link Manifests#requirements()}. */
     public List<Requirement> requirements() {
         return manifests().requirements();
     }
 
-    /** For messages: the name and how many stacks. */
+    /** Returns the name and the number of stacks. */
     @Override
     public String toString() {
-        return (name.isEmpty() ? "environment" : "environment " + name) + " of " + stacks.size() + " stacks";
+        return (name.isEmpty() ? "environment" : "environment " + name) + " of " + Counts.of(stacks.size(), "stack");
     }
 }

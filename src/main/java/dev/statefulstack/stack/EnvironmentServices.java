@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The stacks of one environment, by the Services that they have. */
+/** An index of one environment's stacks by their Services. */
 final class EnvironmentServices {
     private final String name;
     private final boolean isOnly;
@@ -16,7 +16,7 @@ final class EnvironmentServices {
     private final Map<String, List<ServiceName>> byName = new LinkedHashMap<>();
     private final Map<String, List<IngressPolicy>> policies = new HashMap<>();
 
-    /** @param isOnly whether the reader knows of no other one */
+    /** @param isOnly whether the project has no other environment */
     EnvironmentServices(String name, List<Links> stacks, boolean isOnly) {
         this.name = name;
         this.isOnly = isOnly;
@@ -43,7 +43,7 @@ final class EnvironmentServices {
         return stacks;
     }
 
-    /** Null where no stack has the Service. */
+    /** Returns the stack that has this Service, or null. */
     @Nullable
     Links owner(ServiceName service) {
         return owners.get(service);
@@ -54,12 +54,12 @@ final class EnvironmentServices {
         return policies.getOrDefault(namespace, List.of());
     }
 
-    /** The Services of that name in all namespaces. */
+    /** Returns the Services with this name, in all namespaces. */
     List<ServiceName> called(String service) {
         return byName.getOrDefault(service, List.of());
     }
 
-    /** For messages. */
+    /** Names the environment in a message. */
     @Override
     public String toString() {
         if (name.isEmpty()) {

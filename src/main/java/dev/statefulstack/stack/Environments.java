@@ -5,21 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Checks what only shows when all stacks of an environment are known, or all environments of a project. */
+/** Runs the checks that need all stacks of an environment, or all environments of a project. */
 public final class Environments {
     private Environments() {}
 
-    /** What an environment is called in lists. */
+    /** Returns the display name of an environment. */
     public static String title(String name) {
-        return name.isEmpty() ? "the environment without a name" : name;
+        return name.isEmpty() ? "the unnamed environment" : name;
     }
 
     /**
-     * What is wrong between stacks that are fine by themselves. The rules of these findings may
-     * {@linkplain dev.statefulstack.check.Rule#replaced replace} others, which say less of the same mistake.
+     * Finds conflicts between stacks that are valid individually. These findings can
+     * {@linkplain dev.statefulstack.check.Rule#replaced replace} less specific findings about the same mistake.
      *
-     * @param stacks of each environment that is complete, by its name, which is empty where there is none
-     * @param areAll whether the project has no other environments, whose Services may be meant
+     * @param stacks the stacks of each complete environment, by environment name (empty if unnamed)
+     * @param areAll whether these are all environments of the project; otherwise a reference may point to a Service in another one
      */
     public static List<Finding> check(Map<String, List<Links>> stacks, boolean areAll) {
         List<EnvironmentServices> environments = new ArrayList<>(stacks.size());

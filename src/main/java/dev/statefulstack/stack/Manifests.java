@@ -32,13 +32,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finished manifests of one stack or of several, which have been checked together. */
+/** The generated manifests of one or more stacks, validated together. Immutable. */
 @CheckReturnValue
 public final class Manifests {
     private final List<Document> documents;
     private final List<Finding> findings;
 
-    /** Those that made the documents: they know what these do not show. */
+    /** The source stacks, for requirements and image names that the documents do not show. */
     private final List<StackBase<?>> stacks;
 
     Manifests(List<Document> documents, List<Finding> findings, List<StackBase<?>> stacks) {
@@ -47,16 +47,17 @@ public final class Manifests {
         this.stacks = List.copyOf(stacks);
     }
 
-    /** See {@link #of(Collection)}. */
+    /** Generates the manifests of several stacks. See {@link #of(Collection)}. */
     public static Manifests of(AnyStack... stacks) {
         return of(Arrays.asList(stacks));
     }
 
     /**
-     * The manifests of several stacks, checked together: two stacks or objects of one name, selectors that select each
-     * other's pods, claims that two sets would share, and addresses of a stack's namesake in another namespace are errors.
+     * Generates the manifests of several stacks, and validates them together. These conflicts are errors: duplicate stack or object
+     * names, overlapping selectors, PVCs that two StatefulSets would share, and addresses that point to a stack of the same name in
+     * another namespace.
      *
-     * @throws InvalidStackException with the errors of all stacks and of their combination
+     * @throws InvalidStackException if a stack has errors, or if stacks conflict with each other
      */
     public static Manifests of(Collection<? extends AnyStack> stacks) {
         StackGroup group = new StackGroup();
@@ -67,9 +68,9 @@ public final class Manifests {
     }
 
     /**
-     * The same for manifests that are finished one by one.
+     * Combines manifests that were generated separately, and checks their objects for conflicts.
      *
-     * @throws InvalidStackException with the errors of their combination
+     * @throws InvalidStackException if they conflict
      */
     public static Manifests join(List<Manifests> parts) {
         if (parts.size() == 1) {
@@ -96,32 +97,32 @@ public final class Manifests {
         return new Manifests(documents, findings, stacks);
     }
 
-    /** The warnings and infos; errors leave no manifests. */
+    /** Returns the warnings and infos. There are no errors, because a stack with errors generates no manifests. */
     public List<Finding> findings() {
         return findings;
     }
 
-    /** All documents as one text. */
+    /** Returns all manifests as one YAML string. */
     public String yaml() {
         return YamlWriter.write(roots());
     }
 
-    /** A picture for Mermaid: Services, sets and pods, and who may call them. */
+    /** Returns a Mermaid diagram of the Services, workloads and pods, and of the clients that can connect to them. */
     public String diagram() {
         return Diagram.of(documents);
     }
 
     /**
-     * What must exist before the manifests are applied: Secrets with their keys, a storage class, settings of nodes, and
-     * so on, in the order in which it is best prepared.
+     * Returns the prerequisites that must exist before the manifests are applied, such as Secrets and their keys, StorageClasses and node
+     * settings. They are sorted in the order in which to prepare them.
      */
     public List<Requirement> requirements() {
         return Requirements.of(documents, stacks);
     }
 
     /**
-     * The images of all pods as the manifests name them, in order, each with the name that it has where a registry of the
-     * environment does not stand in its place: {@code harbor.example.com/hub/apache/kafka:4.4.0} with
+     * Returns the images of all pods, sorted by name, for example to fill a registry mirror. Each key is an image as it appears in the
+     * manifests, such as {@code harbor.example.com/hub/apache/kafka:4.4.0}. Its value is the full upstream name, such as
      * {@code docker.io/apache/kafka:4.4.0}.
      */
     public SortedMap<String, String> images() {
@@ -152,16 +153,16 @@ public final class Manifests {
     }
 
     /**
-     * The namespaces of Services that the manifests name in full, their own among them.
+     * Returns the namespaces in the fully qualified Service names that the manifests contain, including their own namespace.
      *
-     * @deprecated Nothing here needs it any more: all stacks of an environment are checked for what they name.
+     * @deprecated {@link Environment#manifests()} validates the references between stacks.
      */
     @Deprecated
     public Set<String> namedNamespaces() {
         return new NamedServices(roots()).namespaces();
     }
 
-    /** The same manifests with what was found when they were seen with others. */
+    /** Returns a copy with additional findings. */
     Manifests with(List<Finding> more) {
         if (more.isEmpty()) {
             return this;
@@ -175,7 +176,7 @@ public final class Manifests {
         return documents;
     }
 
-    /** The same manifests, which keep in memory only in what they differ from the others. */
+    /** Returns equivalent manifests that share their identical parts with {@code others}, to save memory. */
     public Manifests sharing(Manifests others) {
         List<Document> shared = new ArrayList<>(documents.size());
         for (int i = 0; i < documents.size(); i++) {
@@ -202,10 +203,11 @@ public final class Manifests {
     }
 
     /**
-     * Name and text of a file for each object, in the order of {@link #yaml()}. Files are called
-     * {@code <name>.<kind>.yaml}; where there are objects of several namespaces, in a folder for each namespace. A
-     * ConfigMap's file has no hash in its name. An object without a name is called after its {@code generateName}. If two would get the same file, such as kinds of two
-     * API groups, the second is {@code <name>.<kind>.2.yaml}.
+     * Returns one file per object, as a map from file name to YAML, in the order of {@link #yaml()}.
+     *
+     * <p>Files are named {@code <name>.<kind>.yaml}. If the objects are in several namespaces, each namespace gets a directory. A
+     * ConfigMap's file name omits the content hash, and an object without a name uses its {@code generateName}. If two file names
+     * collide, as for the same kind in two API groups, the second is {@code <name>.<kind>.2.yaml}.
      */
     public Map<String, String> files() {
         boolean folders = namespaces() > 1;
@@ -222,10 +224,10 @@ public final class Manifests {
     }
 
     /**
-     * Writes {@link #files()}. A file whose bytes are equal is not touched; the others are replaced in one step each,
-     * so that no reader sees half a file. Files that are there already and not among these stay.
+     * Writes {@link #files()} to a directory. Unchanged files are not touched, changed files are replaced atomically, and other files in
+     * the directory are kept.
      *
-     * @throws IllegalArgumentException if a name leads out of the folder; nothing is written then
+     * @throws IllegalArgumentException if a file name points outside the directory; nothing is written in that case
      * @throws IOException if a file cannot be read or written
      */
     public void writeTo(Path folder) throws IOException {

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One run of the line: options, plan, objects, tree, with the checks beside it. */
+/** The result of generating one stack (options, plan, objects, document trees), with the findings of all stages. */
 record Pipeline(
         StackBase<?> stack,
         List<Finding> findings,
@@ -32,12 +32,12 @@ record Pipeline(
         List<HasMetadata> objects,
         List<Document> documents,
         @Nullable ContentNames names) {
-    /** What is needed to write the stack: only what its options and edits can break is looked for. */
+    /** Generates the stack, and runs only the checks that its options and edits can violate. */
     static Pipeline of(StackBase<?> stack) {
         return of(stack, false);
     }
 
-    /** The same with all that can be said about it. */
+    /** Generates the stack, and runs all checks. */
     static Pipeline withAllFindings(StackBase<?> stack) {
         return of(stack, true);
     }

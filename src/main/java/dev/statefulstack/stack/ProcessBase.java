@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of stacks whose image is the user's own: nothing is recognised, so the user says what listens, what runs
- * and what it reads. An image and a port are enough.
+ * The options of stacks that run a custom image. statefulstack knows nothing about the image, so you specify its ports, command, files
+ * and probes. Only the image and one port are required.
  *
- * @param <S> the subclass
+ * @param <S> the concrete stack type, which each option returns
  */
 @CheckReturnValue
 public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S> {
-    /** The volume with the copies. */
+    /** The volume that private Secret files are copied to. */
     private static final String SECRET_FILES = "secret-files";
 
     protected ProcessBase(Options options) {
@@ -37,31 +37,28 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return true;
     }
 
-    // ---- where it listens
+    // ---- ports
 
     /**
-     * Adds a port that clients connect to, or changes the number of an earlier one.
+     * Adds a TCP client port, or changes the number of the port with this name.
      *
-     * @param name the protocol's short name, by which everything else refers to the port; SRV queries ask for it
+     * @param name the port name, usually the protocol, such as {@code grpc}. Probes, {@link Peers} and SRV records refer to it
      */
     public S port(String name, int number) {
         return addPort(name, number, Port.Role.CLIENT, Port.Protocol.TCP, name, number);
     }
 
-    /** Adds a port with a role, which decides who can connect. */
+    /** Adds a TCP port with a role. The role determines which Services list the port, and which pods can connect to it. */
     public S port(String name, int number, Port.Role role) {
         return addPort(name, number, role, Port.Protocol.TCP, name, number, role);
     }
 
-    /**
-     * Adds a UDP port, or a TCP port like the other methods. If one number is used for both, add two ports with
-     * different names.
-     */
+    /** Adds a TCP or UDP port. To use one number for both protocols, add two ports with different names. */
     public S port(String name, int number, Port.Role role, Port.Protocol protocol) {
         return addPort(name, number, role, protocol, name, number, role, protocol);
     }
 
-    /** A port of the other protocol is not replaced, which nobody would notice: a finding says that it has the name. */
+    /** Keeps a port with the same name but another protocol, so that a finding reports the duplicate name. */
     private S addPort(
             @Nullable String name,
             int number,
@@ -79,24 +76,21 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return taken ? add(ProcessOptions.PORT, port, typed) : put(ProcessOptions.PORT, port, typed);
     }
 
-    // ---- what it runs
-
-    /** Sets the program that runs instead of the image's entrypoint, with its first arguments. */
+    // ---- commands
+    /** Sets the container's {@code command}, which replaces the image's entrypoint. */
     public S command(String... program) {
         return words(ProcessOptions.COMMAND, program);
     }
 
-    /**
-     * Adds an argument. The first one replaces all arguments of the image. It can refer to <code>$(POD_NAME)</code>.
-     */
+    /** Appends an argument to the container's {@code args}, which replace the image's. It can reference <code>$(POD_NAME)</code>. */
     public S arg(String text) {
         return add(ProcessOptions.ARGUMENT, text == null ? null : new ProcessOptions.Argument(text, null), text);
     }
 
     /**
-     * Adds an argument that ends with a computed text.
+     * Appends an argument that ends with a computed peer list or address.
      *
-     * @param flag what stands before it, such as {@code --initial-cluster=}
+     * @param flag the start of the argument, such as {@code --initial-cluster=}
      */
     public S arg(String flag, Peers peers) {
         return add(
@@ -107,40 +101,40 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /**
-     * Adds a command that runs to its end before the process starts, each time that a pod starts: an init container of
-     * the stack's image, with the variables and volumes of the process. Several of them run in the order of the calls.
+     * Adds an init container that uses the stack's image, environment variables and volumes. Init containers run to completion on each pod
+     * start, in call order.
      *
-     * @param name of the container
+     * @param name the container name
      */
     public S beforeStart(String name, String... command) {
         return step(ProcessOptions.BEFORE_START, name, null, command, name);
     }
 
-    /** Adds a command that runs {@link #beforeStart(String, String...) before the process starts}, in another image. */
+    /** Adds an {@linkplain #beforeStart(String, String...) init container} that uses another image. */
     public S beforeStartWith(String name, String image, String... command) {
         return step(ProcessOptions.BEFORE_START.called("beforeStartWith"), name, image, command, name, image);
     }
 
     /**
-     * Adds a command that runs once, beside the members: a Job of the stack's image. It reaches the members through the
-     * client Service, which has the name of the stack, and is retried for an hour while they start.
+     * Adds a Job that runs a command in the stack's image, for example to initialize the cluster. It can reach the pods through the client
+     * Service, which has the stack's name. It is retried for an hour while they start.
      *
-     * <p>It sees the variables from Secrets and ConfigMaps, the files and the scratch directories. When one of these,
-     * the image, the command or a {@link #label} changes, it runs again under a new name: the template of a Job cannot
-     * change. So let it succeed where its work is done already.
+     * <p>The Job gets the stack's files, its scratch directories, and its environment variables from Secrets and ConfigMaps. A Job's
+     * template is immutable, so the Job runs again under a new name if any of these, the image, the command or a {@link #label} changes.
+     * The command must therefore be idempotent.
      *
-     * @param name the last part of the Job's name, before a checksum
+     * @param name the part of the Job's name between the stack's name and the checksum
      */
     public S once(String name, String... command) {
         return step(ProcessOptions.ONCE, name, null, command, name);
     }
 
-    /** Adds a command that runs {@link #once(String, String...) once}, in another image. */
+    /** Adds a {@linkplain #once(String, String...) Job} that uses another image. */
     public S onceWith(String name, String image, String... command) {
         return step(ProcessOptions.ONCE.called("onceWith"), name, image, command, name, image);
     }
 
-    /** @param typed what stands before the command */
+    /** @param typed the arguments of the user's call that precede the command */
     private S step(
             Option<Container.Step> option,
             @Nullable String name,
@@ -156,25 +150,25 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
                 arguments.toArray());
     }
 
-    // ---- what it reads and writes
+    // ---- files and volumes
 
     /**
-     * Adds a file, or replaces an earlier one at the path. Other files of the image in the same directory stay. A
-     * changed text replaces the pods one at a time, because members read files when they start.
+     * Mounts a file from a generated ConfigMap, or replaces the file that an earlier call added at this path. The image's other files in the
+     * directory stay visible. Changing the content triggers a rolling restart.
      *
-     * <p>Kubernetes puts nothing into files, so <code>$(POD_NAME)</code> means nothing there.
+     * <p>Kubernetes does not expand <code>$(POD_NAME)</code> or other variables in files.
      *
-     * @param path absolute, with the name of the file
+     * @param path the absolute path of the file
      */
     public S file(String path, String text) {
         return file(path, text, new TreeMap<>());
     }
 
     /**
-     * Adds a file with computed texts, or replaces an earlier one at the path.
+     * Mounts a file that contains computed peer lists, or replaces the file that an earlier call added at this path.
      *
-     * @param text with marks such as <code>@{servers}</code>
-     * @param peers what each mark stands for: {@code Map.of("servers", Peers.all(...))}
+     * @param text the content, with placeholders such as <code>@{servers}</code>
+     * @param peers the value of each placeholder: {@code Map.of("servers", Peers.all(...))}
      */
     public S file(String path, String text, Map<String, Peers> peers) {
         boolean complete = path != null && text != null && peers != null && !hasNull(peers);
@@ -182,11 +176,10 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /**
-     * Adds a key of a Secret as a file that only the user of the process can read, as MongoDB's key file and Erlang's
-     * cookie must be. It is copied when the pod starts, by the image's own program {@code install}; a changed Secret
-     * reaches a member with its next start.
+     * Mounts a Secret key as a file that only the container's user can read, as MongoDB's key file and Erlang's cookie require. The image
+     * must contain the {@code install} program, which copies the file at pod start. Pods read a changed Secret at their next start.
      *
-     * @param path absolute, with the name of the file
+     * @param path the absolute path of the file
      */
     public S secretFile(String path, String secret, String key) {
         boolean complete = path != null && secret != null && key != null;
@@ -199,11 +192,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /**
-     * Adds what clients of another stack need as a read-only file, and nothing else of its Secret:
-     * {@code clientView().ca()} or {@code clientView().password(user)}. Images need no program for it. A changed Secret
-     * reaches a member with its next start.
+     * Mounts another stack's CA certificate or password as a read-only file: {@code clientView().ca()} or
+     * {@code clientView().password(user)}. The Secret's other keys are not mounted, and any image works. Pods read a changed Secret at
+     * their next start.
      *
-     * @param path absolute, with the name of the file
+     * @param path the absolute path of the file
      */
     public S secretFile(String path, Env.SecretKey key) {
         return put(
@@ -217,10 +210,10 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /**
-     * Adds all keys of a Secret as read-only files of a directory. A changed Secret reaches running pods after a minute
-     * or so, for servers that read renewed certificates by themselves.
+     * Mounts all keys of a Secret as read-only files in a directory. Running pods see a changed Secret after about a minute, which suits
+     * servers that reload rotated certificates.
      *
-     * @param path absolute; what the image has there is hidden
+     * @param path the absolute path of the directory. The mount hides the image's files there
      */
     public S secretFolder(String path, String secret) {
         return put(
@@ -232,15 +225,15 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
                 secret);
     }
 
-    /** Adds an empty, writable directory of at most 1 GiB, which is deleted with the pod. */
+    /** Mounts a writable {@code emptyDir} volume of at most 1Gi. Its content is deleted with the pod. */
     public S scratch(String path) {
         return put(ProcessOptions.SCRATCH, path == null ? null : new ProcessOptions.Scratch(path, "1Gi"), path);
     }
 
     /**
-     * Adds an empty, writable directory, which is deleted with the pod.
+     * Mounts a writable {@code emptyDir} volume with this size limit. Its content is deleted with the pod.
      *
-     * @param size the most that it may hold; a pod that writes more is evicted
+     * @param size a Kubernetes quantity such as {@code 5Gi}. The kubelet evicts a pod that exceeds it
      */
     public S scratch(String path, String size) {
         return put(
@@ -251,7 +244,7 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /**
-     * Makes the file system read-only, except for volumes and {@link #scratch(String) scratch directories}. Default:
+     * Makes the root file system read-only. Volumes and {@linkplain #scratch(String) scratch directories} stay writable. Default:
      * writable.
      */
     public S readOnlyRoot() {
@@ -259,42 +252,41 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /**
-     * Sets the user and group of the process, who also own its volumes. Default: those of the image, if they are
-     * numbers and not root; the kubelet refuses others.
+     * Sets the Unix user and group ID that the container runs as, and that owns its volumes. Default: the image's user. The kubelet rejects
+     * that user if it is root or not numeric.
      */
     public S user(long id) {
         return set(ProcessOptions.USER, id);
     }
 
-    // ---- how it shows that it serves, and stops
-
-    /** Sets the startup probe: the other probes begin when it has succeeded once. Default: none. */
+    // ---- probes and termination
+    /** Sets the startup probe. The other probes start after it succeeds. Default: none. */
     public S startup(Probe probe) {
         return set(ProcessOptions.STARTUP, probe);
     }
 
     /**
-     * Sets the readiness probe, which decides whether clients can connect and whether a rolling restart goes on.
-     * Default: the first port for clients accepts connections.
+     * Sets the readiness probe. A pod must be ready to receive client traffic, and for a rolling update to continue. Default: a TCP check
+     * of the first client port.
      */
     public S readiness(Probe probe) {
         return set(ProcessOptions.READINESS, probe);
     }
 
     /**
-     * Sets the liveness probe, whose failure restarts the process. Default: none. It must not depend on other members:
-     * if some of them fail, the rest would be restarted.
+     * Sets the liveness probe, which restarts the container when it fails. Default: none. It must not depend on other pods, or their
+     * failure would restart the healthy ones.
      */
     public S liveness(Probe probe) {
         return set(ProcessOptions.LIVENESS, probe);
     }
 
-    /** Sets the seconds that the process has to stop before it is killed. */
+    /** Sets the termination grace period: the seconds that the container has to stop before it is killed. */
     public S grace(int seconds) {
         return set(ProcessOptions.GRACE, seconds);
     }
 
-    /** Sets a command: null where one of its words is. */
+    /** Sets a command option. The value is null if any argument is null. */
     protected final S words(Option<List<String>> option, @Nullable String... words) {
         if (words == null) {
             return set(option, null);

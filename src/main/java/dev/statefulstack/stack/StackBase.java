@@ -29,28 +29,29 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options and answers that stacks of all systems share. Users meet it only through its final subclasses.
+ * The options and outputs that all stacks share. A stack describes one deployment of a system, such as a Kafka cluster, and generates
+ * its Kubernetes manifests.
  *
- * <p>Every call returns a changed copy and leaves this stack as it is. Nothing is checked before an answer is asked
- * for: {@link #findings()} then tells everything at once.
+ * <p>A stack is immutable: each option returns a modified copy. Options do not validate their arguments. Validation runs when you
+ * request an output, such as {@link #yaml()}, and {@link #findings()} reports all problems at once.
  *
- * @param <S> the subclass
+ * @param <S> the concrete stack type, which each option returns
  */
-// IntelliJ knows only three annotations for a whole class, by their full names (CHECK_ANNOTATIONS of its
-// IgnoreResultOfCallInspection), and Error Prone knows any CheckReturnValue: this one works in both.
+// IntelliJ recognizes only three class-level annotations, by their full names (CHECK_ANNOTATIONS of its
+// IgnoreResultOfCallInspection), and Error Prone accepts any CheckReturnValue. This one works in both.
 @CheckReturnValue
 public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     static final Rule NO_CLIENTS =
-            Rule.fatal("client-view-without-port", "the stack has no address for clients", "statefulstack");
+            Rule.fatal("client-view-without-port", "a client view needs a port that clients can connect to", "statefulstack");
 
     private final Options options;
 
-    /** The options with the system's own defaults; the shared defaults are put under them. */
+    /** @param options with the system's defaults, which override the shared defaults */
     protected StackBase(Options options) {
         this.options = Common.withDefaults(options);
     }
 
-    /** The options of a new stack with the defaults that every system has to choose. */
+    /** Returns the options of a new stack, with the defaults that every system must define. */
     protected static Options options(String name, String image, String storage, String cpu, String memory) {
         return Options.named(name)
                 .orElse(Common.IMAGE, image)
@@ -59,119 +60,113 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 .orElse(Common.MEMORY, memory);
     }
 
-    /** The same where the image is the user's own, and volumes are there only when asked for. */
+    /** Returns the options of a new stack that has no default image and no default volume. */
     protected static Options options(String name, String cpu, String memory) {
         return Options.named(name).orElse(Common.CPU, new Common.Cpu(cpu, null)).orElse(Common.MEMORY, memory);
     }
 
-    // ---- what a system answers
-
-    /** The same stack with other options. */
+    // ---- implemented by each system
+    /** Returns a copy of this stack with other options. */
     protected abstract S copy(Options options);
 
-    /** The rules of {@link #check}, for those who want to allow one. */
+    /** Returns the rules that {@link #check} reports, so that {@link #allow} can validate rule IDs. */
     protected abstract List<Rule> rules();
 
-    /**
-     * Looks for what is wrong with the system's options. Values may be illegal, but none is missing where there is a
-     * default.
-     */
+    /** Validates the system's options. Values may be invalid, but an option that has a default is never missing. */
     protected abstract void check(Settings settings, Report report);
 
-    /** The rules about the next change of the manifests that only this system has; nothing here looks at them. */
+    /** Returns the system's rules for the {@code plan} command, so that {@link #allow} accepts their IDs. */
     protected List<Rule> changeRules() {
         return List.of();
     }
 
-    /** What looks at the finished manifests besides the checks that hold for every system. */
+    /** Returns the system's checks of the generated manifests, which run in addition to the general checks. */
     protected List<Check> checks() {
         return List.of();
     }
 
-    /** Those systems whose servers are in it, for what they tell the rules for all servers. */
+    /** Returns the checks of the systems that this stack can run. They describe their servers to the general server rules. */
     protected List<Check> systems() {
         return checks();
     }
 
-    /** What the servers need of a cluster that no manifest shows, such as settings of the nodes. */
+    /** Returns the prerequisites that no manifest shows, such as kernel settings of the Kubernetes nodes. */
     protected List<Requirement> needs(Inventory own) {
         return List.of();
     }
 
-    /** What clients need at one of their ports besides the address. Default: nothing that is known. */
+    /** Returns the protocol, CA and credentials that clients need for this port. Default: unknown. */
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         return ClientNeeds.UNKNOWN;
     }
 
-    /** The system's own alerts and panels; asked only where the stack is monitored. Default: none. */
+    /** Returns the system's alerts and dashboard panels. Called only if monitoring is enabled. Default: none. */
     protected Signals signals(Settings settings) {
         return Signals.NONE;
     }
 
-    /** Whether members have names that they keep, which may not be as long as those of others. */
+    /** Returns whether the stack has StatefulSets, which have a lower name length limit. */
     protected boolean hasStatefulSets() {
         return true;
     }
 
-    /** Whether users write commands, probes and files themselves, so that options can break any rule. */
+    /** Returns whether the user supplies commands, probes and files, so that options can violate any rule. */
     boolean isOpen() {
         return false;
     }
 
-    /** The plan; called only when no option has a value that nothing can be computed from. */
+    /** Computes the plan. Called only if the options have no fatal finding. */
     protected abstract Plan plan(Settings settings);
 
-    // ---- where it runs
+    // ---- target cluster
 
     /**
-     * Sets the namespace. Default: {@code default}, which gives a finding of severity info, because few people want
-     * that.
+     * Sets the namespace of all objects. Default: {@code default}, with an info finding, because that is rarely intended.
      *
-     * @param namespace a DNS label; it is part of every name that members call each other by
+     * @param namespace a DNS label. It is part of the DNS names that the pods use to reach each other
      */
     public S namespace(String namespace) {
         return set(Common.NAMESPACE, namespace);
     }
 
     /**
-     * Sets the domain that the cluster's DNS serves. Default: {@code cluster.local}. It is a setting of the kubelet
-     * ({@code clusterDomain}), so this library cannot detect it.
+     * Sets the DNS domain of the Kubernetes cluster. Default: {@code cluster.local}. It must match the kubelet's {@code clusterDomain}
+     * setting, which statefulstack cannot detect.
      */
     public S clusterDomain(String domain) {
         return set(Common.CLUSTER_DOMAIN, domain);
     }
 
     /**
-     * Sets the oldest Kubernetes version that the manifests must work on. Default: {@code 1.28}. The oldest supported
-     * one is {@code 1.27}, where a script replaces the pod-index label.
+     * Sets the oldest Kubernetes version that the manifests must support. Default: {@code 1.28}. The minimum is {@code 1.27}, which has
+     * no pod-index label, so a script computes the ordinal.
      *
-     * @param version such as {@code 1.28}
+     * @param version a minor version, such as {@code 1.30}
      */
     public S kubernetesVersion(String version) {
         return set(Common.KUBERNETES_VERSION, version);
     }
 
-    // ---- how many and which
-
-    /** Sets the number of members. Default: 3. */
+    // ---- replicas and image
+    /** Sets the number of pods. Default: 3. */
     public S replicas(int replicas) {
         return set(Common.REPLICAS, replicas);
     }
 
-    /** Sets the ordinal of the first member; the others follow. Default: 0. */
+    /** Sets the ordinal of the first pod ({@code spec.ordinals.start}). Default: 0. */
     public S firstOrdinal(int ordinal) {
         return set(Common.FIRST_ORDINAL, ordinal);
     }
 
-    /** Sets the image. Its tag must show the version. */
+    /** Sets the container image. For a built-in system, the tag must contain the version. */
     public S image(String image) {
         return set(Common.IMAGE, image);
     }
 
-    // ---- what each member gets
+    // ---- resources and environment variables
 
     /**
-     * Sets the size of each member's volume, in the cluster's default storage class.
+     * Sets the size of each pod's PersistentVolumeClaim (PVC), in the default StorageClass.
      *
      * @param size a Kubernetes quantity such as {@code 100Gi}
      */
@@ -180,8 +175,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
-     * Sets the size and the storage class of each member's volume. An empty class is for volumes that were created by
-     * hand.
+     * Sets the size and the StorageClass of each pod's PVC. An empty StorageClass name selects statically provisioned volumes.
+     *
+     * @param size a Kubernetes quantity such as {@code 100Gi}
      */
     public S storage(String size, String storageClass) {
         return record(
@@ -192,7 +188,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
-     * Sets the CPU request of each member, without a limit: a limit pauses the process even if the node has spare CPU.
+     * Sets the CPU request of each pod, without a limit. A limit throttles the server even if the Kubernetes node has spare CPU.
      *
      * @param request a Kubernetes quantity such as {@code 500m} or {@code 2}
      */
@@ -200,14 +196,14 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return record(Common.CPU, request == null ? null : new Common.Cpu(request, null), request);
     }
 
-    /** Sets the CPU request and the CPU limit of each member. */
+    /** Sets the CPU request and the CPU limit of each pod. */
     public S cpu(String request, String limit) {
         return record(
                 Common.CPU, request == null || limit == null ? null : new Common.Cpu(request, limit), request, limit);
     }
 
     /**
-     * Sets the memory of each member, as request and as limit.
+     * Sets both the memory request and the memory limit of each pod.
      *
      * @param memory a Kubernetes quantity such as {@code 4Gi}
      */
@@ -216,29 +212,29 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
-     * Adds an environment variable after the computed ones, so it can refer to <code>$(POD_NAME)</code>. A name that
-     * exists already is an error; {@link #withoutEnv} removes the user's own first.
+     * Adds an environment variable. It follows the generated variables, so its value can reference <code>$(POD_NAME)</code>. A duplicate
+     * name is an error: to replace a variable that you added, call {@link #withoutEnv(String)} first.
      */
     public S env(String name, String value) {
         return add(Common.ENV, name == null || value == null ? null : Env.of(name, value), name, value);
     }
 
     /**
-     * Adds an environment variable whose value is computed: a text about members ({@link Peers}), the address of
-     * another stack ({@link AnyStack#clientView()}), a password or CA of it ({@code clientView().password(user)}), or what a
-     * member learns about itself when it starts ({@link Env.Self}).
+     * Adds an environment variable with a computed value: a peer list ({@link Peers}), another stack's address
+     * ({@link AnyStack#clientView()}), its password or CA certificate ({@code clientView().password(user)}), or a property of the pod
+     * ({@link Env.Self}).
      */
     public S env(String name, Env.Source source) {
         return add(Common.ENV, name == null || source == null ? null : new Env(name, source), name, source);
     }
 
-    /** Adds an environment variable whose value is a key of an existing Secret. */
+    /** Adds an environment variable from a key of an existing Secret. */
     public S envFromSecret(String name, String secret, String key) {
         Env env = name == null || secret == null || key == null ? null : new Env(name, new Env.SecretKey(secret, key));
         return add(Common.ENV_FROM_SECRET, env, name, secret, key);
     }
 
-    /** Adds an environment variable whose value is a key of an existing ConfigMap. */
+    /** Adds an environment variable from a key of an existing ConfigMap. */
     public S envFromConfigMap(String name, String configMap, String key) {
         Env env = name == null || configMap == null || key == null
                 ? null
@@ -246,10 +242,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return add(Common.ENV_FROM_CONFIG_MAP, env, name, configMap, key);
     }
 
-    /**
-     * Removes an environment variable that an earlier call added. Computed ones stay. If there is none, you get a
-     * finding.
-     */
+    /** Removes an environment variable that an earlier call added, but never a generated one. An unknown name causes a finding. */
     public S withoutEnv(String name) {
         return forget(Common.ENV, name, "withoutEnv");
     }
@@ -257,41 +250,40 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     // ---- labels and annotations
 
     /**
-     * Adds a label to every object and to all pods, or replaces an earlier value. It is never part of a selector. A
-     * changed label replaces the pods, and runs Jobs again under new names.
+     * Adds a label to all objects and pods, or replaces its value. Selectors never use it. Changing a label restarts the pods, and reruns
+     * Jobs under new names.
      */
     public S label(String key, String value) {
         return put(Common.LABEL, entry(key, value), key, value);
     }
 
-    /** Adds an annotation to every object, not to the pods, or replaces an earlier value. */
+    /** Adds an annotation to all objects but not to the pods, or replaces its value. */
     public S annotation(String key, String value) {
         return put(Common.ANNOTATION, entry(key, value), key, value);
     }
 
-    /** Adds an annotation to the pods, or replaces an earlier value. A changed one replaces the pods. */
+    /** Adds an annotation to the pods, or replaces its value. Changing it restarts the pods. */
     public S podAnnotation(String key, String value) {
         return put(Common.POD_ANNOTATION, entry(key, value), key, value);
     }
 
-    // ---- where members run
-
-    /** Sets the service account of the pods; its token is not mounted, except for PostgreSQL. */
+    // ---- scheduling
+    /** Sets the ServiceAccount of the pods. Its token is mounted only for PostgreSQL. */
     public S serviceAccount(String name) {
         return set(Common.SERVICE_ACCOUNT, name);
     }
 
-    /** Runs members only on nodes with this label. May be called for several labels. */
+    /** Schedules the pods only on Kubernetes nodes with this label. Call it once for each label. */
     public S nodeSelector(String key, String value) {
         return put(Common.NODE_SELECTOR, entry(key, value), key, value);
     }
 
-    /** Removes a label that an earlier {@link #nodeSelector} added. If there is none, you get a finding. */
+    /** Removes a label that {@link #nodeSelector} added. An unknown key causes a finding. */
     public S withoutNodeSelector(String key) {
         return forget(Common.NODE_SELECTOR, key, "withoutNodeSelector");
     }
 
-    /** Lets members run on nodes with this taint, whatever its value: {@code Toleration.Effect.NO_SCHEDULE} for most. */
+    /** Adds a toleration for the taint with this key and any value. The usual effect is {@code Toleration.Effect.NO_SCHEDULE}. */
     public S toleration(String key, Toleration.Effect effect) {
         return add(
                 Common.TOLERATION,
@@ -300,7 +292,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 effect);
     }
 
-    /** Lets members run on nodes with this taint, such as {@code "dedicated", "data", Toleration.Effect.NO_SCHEDULE}. */
+    /** Adds a toleration for the taint with this key and value, such as {@code "dedicated", "data", Toleration.Effect.NO_SCHEDULE}. */
     public S toleration(String key, String value, Toleration.Effect effect) {
         return add(
                 Common.TOLERATION,
@@ -310,51 +302,46 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 effect);
     }
 
-    /** Undoes {@link #requireZoneSpread}. */
+    /** Spreads the pods evenly across zones if possible. This is the default, and reverts {@link #requireZoneSpread}. */
     public S preferZoneSpread() {
         return record(Common.ZONES, Placement.ZoneSpread.PREFERRED);
     }
 
     /**
-     * Lets a pod wait if it cannot be scheduled without making the spread over zones uneven. Default: an even spread is
-     * preferred, not required.
+     * Requires an even spread across zones: a pod stays Pending if scheduling it would make the spread uneven. Default: an even spread
+     * is preferred, not required.
      */
     public S requireZoneSpread() {
         return record(Common.ZONES, Placement.ZoneSpread.REQUIRED);
     }
 
-    /** Adds a Secret with the credentials of the registry. */
+    /** Adds an image pull Secret. It must exist in the stack's namespace. */
     public S pullSecret(String secret) {
         return put(Common.PULL_SECRET, secret, secret);
     }
 
-    /** Sets the priority class of the pods. */
+    /** Sets the PriorityClass of the pods. */
     public S priorityClass(String name) {
         return set(Common.PRIORITY_CLASS, name);
     }
 
-    // ---- which objects
-
-    /** Leaves the NetworkPolicy out. */
+    // ---- network policy, monitoring and disruption budget
+    /** Omits the NetworkPolicy. */
     public S withoutNetworkPolicy() {
         return record(Common.NETWORK_POLICY, false);
     }
 
     /**
-     * Lets only these pods connect as clients, and those of other calls. The stack's own always can. Default: everybody.
-     * Clients outside of the cluster are not affected.
-     *
-     * @param namespace all of its pods
+     * Allows client connections from all pods in this namespace. Calls add up, and the NetworkPolicy blocks all other pods except the
+     * stack's own. Default: all pods can connect. External clients are not affected.
      */
     public S clientsFrom(String namespace) {
         return put(Common.CLIENTS, namespace == null ? null : Client.of(namespace), namespace);
     }
 
     /**
-     * Admits the pods with this label as clients, such as those of a Job, in addition to those of other calls. See
+     * Allows client connections from the pods in this namespace that have this label, such as the pods of a Job. Calls add up: see
      * {@link #clientsFrom(String)}.
-     *
-     * @param namespace of the pods
      */
     public S clientsFrom(String namespace, String key, String value) {
         Client client = namespace == null || key == null || value == null ? null : Client.of(namespace, key, value);
@@ -364,16 +351,16 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
-     * Lets only the pods of this stack connect as clients, and those of other calls. See {@link #clientsFrom(String)}.
+     * Allows client connections from the pods of another stack. Calls add up: see {@link #clientsFrom(String)}.
      *
-     * @param stack with its namespace
+     * @param stack the client stack, with its namespace already set
      */
     public S clientsFrom(AnyStack stack) {
         return put(Common.CLIENTS, stack == null ? null : client(stack), stack);
     }
 
     /**
-     * Adds metrics that only this Prometheus reaches, alerts and a dashboard. Default: none.
+     * Adds metrics, alerts and a Grafana dashboard. Only this Prometheus can scrape the metrics. Default: no monitoring.
      *
      * @param prometheus such as {@code Prometheus.operator("release", "kube-prometheus-stack")}
      */
@@ -381,17 +368,17 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return record(Common.MONITORING, Common.monitoring(prometheus), prometheus);
     }
 
-    /** Leaves this stack out of the monitoring of its environment. */
+    /** Disables monitoring for this stack, even if its environment enables it. */
     public S withoutMonitoring() {
         return record(Common.MONITORING.called("withoutMonitoring"), Optional.empty());
     }
 
-    /** Leaves the PodDisruptionBudget out. */
+    /** Omits the PodDisruptionBudget. */
     public S withoutDisruptionBudget() {
         return record(Common.BUDGET, false);
     }
 
-    /** Leaves out everything except the Services and the StatefulSet. */
+    /** Omits the NetworkPolicy and the PodDisruptionBudget. */
     public S bare() {
         return withoutNetworkPolicy().withoutDisruptionBudget();
     }
@@ -399,13 +386,16 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     // ---- escape hatches
 
     /**
-     * Changes one generated object through fabric8's setters, before the checks run. Edits run in the order in which
-     * they were added. An edit that matches no object is an error.
+     * Modifies one generated object with fabric8's setters: the escape hatch for fields that have no option. Edits run in call order,
+     * before the manifests are validated. An edit that matches no object is an error.
      *
-     * <p>The object that is passed is the one that is written: change it, there is nothing to return.
+     * <pre>{@code
+     * stack.edit(StatefulSet.class, "kafka", set -> set.getSpec().setRevisionHistoryLimit(3))
+     * }</pre>
      *
-     * @param type such as {@code StatefulSet.class}
-     * @param name of the object
+     * @param type the object's model class, such as {@code StatefulSet.class}
+     * @param name the object's name; for a ConfigMap, without the content hash
+     * @param change modifies the object in place
      */
     public <T extends HasMetadata> S edit(Class<T> type, String name, Consumer<? super T> change) {
         Common.Edit<T> edit =
@@ -414,29 +404,29 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
-     * Also writes a ConfigMap of this stack under its name without the content hash, for readers outside the stack.
+     * Writes a copy of one of this stack's ConfigMaps under a fixed name, without the content hash, for consumers outside the stack.
      *
-     * <p>The copy changes in place. Readers in the same {@link Environment} get it without this call, unless an edit added
+     * <p>The copy is updated in place. It is written automatically for consumers in the same {@link Environment}, unless an edit added
      * their reference.
      *
-     * @param name as {@link #edit} knows it, such as {@code shop-config}
+     * @param name the ConfigMap's name without the hash, such as {@code shop-config}
      */
     public S keepConfigMap(String name) {
         return put(Common.KEEP_CONFIG_MAP, name, name);
     }
 
     /**
-     * Silences one rule for this stack, and writes the reason into the annotation
+     * Suppresses the findings of one rule for this stack. The reason is recorded in the annotation
      * {@code statefulstack.dev/allow.<rule-id>} of its objects.
      *
-     * @param ruleId as findings show it
-     * @param reason for the next reader
+     * @param ruleId the rule ID that the finding shows
+     * @param reason why the finding is acceptable here
      */
     public S allow(String ruleId, String reason) {
         return put(Common.ALLOW, entry(ruleId, reason), ruleId, reason);
     }
 
-    // ---- answers
+    // ---- outputs
 
     @Override
     public Manifests manifests() {
@@ -474,22 +464,22 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         ClientView view = ClientView.of(Pipeline.of(this).plan(), port -> clientNeeds(settings, port));
         if (view == null) {
             throw new InvalidStackException(List.of(settings.finding(
-                    NO_CLIENTS, null, "none of the ports is for clients", "give one the role Port.Role.CLIENT")));
+                    NO_CLIENTS, null, "the stack has no client port", "add a port with the role Port.Role.CLIENT")));
         }
         return view;
     }
 
     /**
-     * The options, for what a system tells its clients.
+     * Returns the validated settings, for getters such as a connection string.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     protected final Settings settings() {
         Pipeline.of(this).refuseErrors();
         return new Settings(options);
     }
 
-    /** The stack's name, its system and its namespace. */
+    /** Returns the stack's type and name. */
     @Override
     public String toString() {
         return getClass().getSimpleName() + " " + options.stack();
@@ -499,71 +489,69 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return options;
     }
 
-    /** The same stack where all that was said of its environment holds as well. */
+    /** Returns a copy with the environment's options applied. */
     final S within(Options shared) {
         return copy(options.within(shared));
     }
 
-    /** The same stack with images from where their names say. */
+    /** Returns a copy without registry mirrors. */
     final S withoutRegistries() {
         return copy(options.without(Common.REGISTRY).without(Common.SINGLE_REGISTRY));
     }
 
-    /** How a network policy knows the pods of a stack. */
+    /** Returns the NetworkPolicy peer that selects the stack's pods. */
     static Client client(AnyStack stack) {
         BitnamiRelease release =
                 stack instanceof StackBase<?> ours ? ours.options().find(Common.RELEASE) : null;
         return Client.of(stack.namespace(), Labels.INSTANCE, release == null ? stack.name() : release.name());
     }
 
-    /** Sets an image of your own, with the official image that it behaves like. */
+    /** Sets a custom image, and the official image that it is compatible with. */
     protected final <C> S image(Option<NamedImage<C>> option, @Nullable String image, @Nullable C contract) {
         NamedImage<C> named = image == null || contract == null ? null : new NamedImage<>(image, contract);
         return set(Common.IMAGE, image).record(option, named, image, contract);
     }
 
-    // ---- for a cluster that runs already
-
-    /** Goes on with the volumes of a release. Systems have the defaults of its chart then: see {@link #isTakenOver}. */
+    // ---- migration from a Helm release
+    /** Reuses the volumes of a release. The system then uses the chart's defaults: see {@link #isTakenOver}. */
     protected final S takeOver(@Nullable BitnamiRelease release) {
         return set(Common.RELEASE, release);
     }
 
-    /** What the system's charts call the objects of a release; the usual name comes first. */
+    /** Returns the names that the system's charts can give to a release's objects, the most common first. */
     protected List<String> namesOf(BitnamiRelease release, String system) {
         return List.of(release.fullName(system));
     }
 
-    /** Whether the options are those of a cluster that a release made. */
+    /** Returns whether the stack takes over a release. */
     protected static boolean isTakenOver(Options options) {
         return options.find(Common.RELEASE) != null;
     }
 
-    /** The release that made the cluster; null where none did. */
+    /** Returns the release that the stack takes over, or null. */
     protected static @Nullable BitnamiRelease releaseOf(Options options) {
         return options.find(Common.RELEASE);
     }
 
     // ---- for systems with TLS
 
-    /** Lets cert-manager make the certificates that the plan has. */
+    /** Sets the cert-manager issuer of the plan's certificates. */
     protected final S issuer(@Nullable Issuer issuer) {
         return set(Common.ISSUER, issuer);
     }
 
-    /** Undoes {@link #issuer}, for those who take TLS back. */
+    /** Reverts {@link #issuer}, for options that disable TLS. */
     protected final S withoutIssuer() {
         return forget(Common.ISSUER);
     }
 
-    // ---- for a system that is described in the words of another stack
-
-    /** The same options without the user's variables, which come after those of the system. */
+    // ---- for systems that are built on an inner stack
+    /** Returns the options without the user's environment variables, which are added after the system's. */
     protected final Options withoutEnv() {
         return options.without(Common.ENV);
     }
 
-    /** The plan of the stack that describes the members, with its variables. */
+    /** Returns the plan of the inner stack, including its environment variables. */
     protected static Plan planOf(StackBase<?> members) {
         Settings settings = new Settings(members.options());
         Report mistakes = new Report();
@@ -574,24 +562,23 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return plan;
     }
 
-    // ---- how subclasses record what users say
-
-    /** Sets the value of an option. Replaces an earlier one. */
+    // ---- recording options
+    /** Sets an option, replacing any earlier value. */
     protected final <T> S set(Option<T> option, @Nullable T value) {
         return record(option, value, value);
     }
 
-    /** Sets a value that is made of several arguments, or of none. */
+    /** Sets an option. The arguments are those of the user's call, for findings to quote. */
     protected final <T> S record(Option<T> option, @Nullable T value, @Nullable Object... arguments) {
         return copy(options.set(option, value, CallSite.ofUser(), arguments));
     }
 
-    /** Takes back all that was said of an option. */
+    /** Removes all values of an option. */
     protected final <T> S forget(Option<T> option) {
         return copy(options.without(option));
     }
 
-    /** Takes back what was said with the first argument. Where nothing was, a finding quotes the call. */
+    /** Removes the value with this first argument. If there is none, a finding quotes the call. */
     protected final <T> S forget(Option<T> option, @Nullable String firstArgument, String call) {
         Options without = options.without(option, firstArgument);
         return without.all(option).size() < options.all(option).size()
@@ -599,17 +586,17 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 : add(Common.MISSED.called(call), firstArgument, firstArgument);
     }
 
-    /** Adds a value to an option that keeps all of them. */
+    /** Appends a value to a repeatable option. */
     protected final <T> S add(Option<T> option, @Nullable T value, @Nullable Object... arguments) {
         return copy(options.add(option, value, CallSite.ofUser(), arguments));
     }
 
-    /** Adds a value, and takes away an earlier one with the same first argument. */
+    /** Appends a value, and removes any earlier value with the same first argument. */
     protected final <T> S put(Option<T> option, @Nullable T value, @Nullable Object... arguments) {
         return copy(options.put(option, value, CallSite.ofUser(), arguments));
     }
 
-    /** Null where one of both is. */
+    /** Returns null if the key or the value is null. */
     protected static @Nullable KeyValue entry(@Nullable String key, @Nullable String value) {
         return key == null || value == null ? null : new KeyValue(key, value);
     }

@@ -9,24 +9,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Stacks that are collected one by one, each with the place that it comes from, and checked together at the end. */
+/** Collects stacks with their source locations, and validates them together. */
 public final class StackGroup {
     /**
      * A stack without errors.
      *
-     * @param line where it was handed over, for findings that know no line of their own
+     * @param line the source location that added the stack, for findings that have no location
      */
     public record Member(AnyStack stack, Manifests manifests, String line) {
         Finding locate(Finding finding) {
             return StackGroup.locate(finding, line);
         }
 
-        /** What it has to do with other stacks. */
+        /** Returns the stack's references to other stacks. */
         public Links links() {
             return new Links(stack, manifests.documents(), line);
         }
 
-        /** The line that made the stack, or where it was handed over, for a {@link Document}: its text is made late. */
+        /** Returns the source location that created or added the stack. It is an object, because a {@link Document} formats it lazily. */
         public Object origin() {
             return stack instanceof StackBase<?> ours && ours.options().made().isKnown()
                     ? ours.options().made()
@@ -44,7 +44,7 @@ public final class StackGroup {
     private final List<Member> members = new ArrayList<>();
     private final List<Finding> errors = new ArrayList<>();
 
-    /** Adds a stack, which is checked by itself at once. */
+    /** Validates a stack individually, and adds it or its errors. */
     public synchronized void add(AnyStack stack, String line) {
         try {
             members.add(new Member(stack, stack.manifests(), line));
@@ -58,12 +58,12 @@ public final class StackGroup {
         }
     }
 
-    /** Adds a stack that was checked by itself already. */
+    /** Adds a stack that is already validated. */
     public synchronized void add(Member member) {
         members.add(member);
     }
 
-    /** Adds what was collected elsewhere. */
+    /** Adds the stacks and errors of another group. */
     public synchronized void addAll(StackGroup other) {
         members.addAll(other.members());
         errors.addAll(other.ownErrors());
@@ -74,12 +74,12 @@ public final class StackGroup {
         return members.isEmpty() && errors.isEmpty();
     }
 
-    /** Those without errors, in the order in which they were added. */
+    /** Returns the stacks without errors, in insertion order. */
     public synchronized List<Member> members() {
         return List.copyOf(members);
     }
 
-    /** Findings about single stacks that are no errors. */
+    /** Returns the warnings and infos of the individual stacks. */
     public synchronized List<Finding> remarks() {
         List<Finding> remarks = new ArrayList<>();
         for (Member member : members) {
@@ -90,7 +90,7 @@ public final class StackGroup {
         return remarks;
     }
 
-    /** The errors of all stacks and of their combination, each with a line. */
+    /** Returns the errors of all stacks and the conflicts between them, each with a source location. */
     public synchronized List<Finding> errors() {
         List<Finding> all = new ArrayList<>(errors);
         all.addAll(together());
@@ -98,8 +98,8 @@ public final class StackGroup {
     }
 
     /**
-     * What is wrong with the references between the stacks and with the options of their environment, where they are a whole
-     * environment. A single stack has no references that anybody could judge.
+     * Treats the stacks as a complete environment, and validates its options and the references between the stacks. The references of a
+     * single stack cannot be validated.
      */
     public synchronized List<Finding> references() {
         if (members.isEmpty() || !errors.isEmpty()) {
@@ -117,7 +117,7 @@ public final class StackGroup {
     }
 
     /**
-     * All stacks as one, which are a whole environment.
+     * Treats the stacks as a complete environment, and returns their combined manifests.
      *
      * @throws InvalidStackException with {@link #errors()} and those of {@link #references()}
      */
@@ -127,7 +127,7 @@ public final class StackGroup {
             try {
                 joined = join(members);
             } catch (InvalidStackException e) {
-                // Said below, with lines.
+                // Reported below, with source locations.
             }
         }
         List<Finding> found = new ArrayList<>(joined == null ? errors() : List.of());
@@ -141,22 +141,22 @@ public final class StackGroup {
         return joined.with(found);
     }
 
-    /** All stacks as one, for those who have refused {@link #errors()} and know what refers to what. */
+    /** Returns the combined manifests, for callers that have already handled {@link #errors()} and validated the references. */
     public synchronized Manifests joined() {
         return join(members);
     }
 
-    /** The errors of single stacks. */
+    /** Returns the errors of the individual stacks. */
     public synchronized List<Finding> ownErrors() {
         return List.copyOf(errors);
     }
 
-    /** At the place where the stack was handed over, unless the finding knows one of compiled code. */
+    /** Adds the source location to a finding that has none. */
     static Finding locate(Finding finding, String line) {
         return finding.origin().isEmpty() ? finding.at(line) : finding;
     }
 
-    /** What is wrong with the stacks seen together. Two of one name are one error, and not one for each object. */
+    /** Finds conflicts between the stacks. A duplicate stack name is one error, not one per object. */
     private List<Finding> together() {
         List<Finding> found = new ArrayList<>();
         List<Member> others = new ArrayList<>();
@@ -170,7 +170,7 @@ public final class StackGroup {
                 found.add(sameName(first, member));
             }
         }
-        // What goes wrong belongs to the stack with which it began.
+        // Attribute each conflict to the stack whose addition caused it.
         locate(conflicts(others), others, 0, others.size(), found);
         return found;
     }
@@ -179,13 +179,13 @@ public final class StackGroup {
         return new Finding(
                 DuplicateObjects.DUPLICATE,
                 second.stack().name(),
-                first + " and " + second + " are both called " + second.stack().name() + " in the namespace "
+                first + " and " + second + " are both named " + second.stack().name() + " in the namespace "
                         + second.stack().namespace(),
-                "give one of them another name or namespace",
+                "rename one of them, or move it to another namespace",
                 second.origin().toString());
     }
 
-    /** For conflicts that the first {@code without} stacks have not, and the first {@code with} have. */
+    /** Bisects to attribute conflicts that exist among the first {@code with} stacks, but not among the first {@code without}. */
     private static void locate(
             List<Finding> conflicts, List<Member> members, int without, int with, List<Finding> located) {
         if (conflicts.isEmpty()) {
