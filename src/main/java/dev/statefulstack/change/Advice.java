@@ -3,11 +3,11 @@ package dev.statefulstack.change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way out. The part that destroys a member's data is printed only where another copy was seen, and names that copy.
+ * How to fix a problem. The part that destroys a member's data is printed only if another copy was seen, and names that copy.
  *
  * @param text is always printed, and destroys nothing
- * @param destructive a sentence in which <code>{copy}</code> stands for the pod with the other copy, and <code>{pod}</code>
- *     for the pod that loses its data; empty for none
+ * @param destructive a sentence in which <code>{copy}</code> is replaced by the pod with the other copy, and <code>{pod}</code>
+ *     by the pod that loses its data; empty for none
  */
 public record Advice(String text, String destructive) {
     private static final String COPY = "{copy}";

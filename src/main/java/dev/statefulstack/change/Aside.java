@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What stands beside the manifests of a version, and is not compared with the other one.
+ * A file or document next to the manifests that is not compared, such as a Helm template or a Kustomize patch.
  *
- * @param file its path below the folder of the version
- * @param position where it begins
- * @param what it is, and what to do to see its effect
- * @param part its text where it has a part in what is applied, so that a difference counts; else empty
- * @param isHidden whether nobody can tell by the text if there is a difference
+ * @param file its path, relative to the manifests' folder
+ * @param position where it starts
+ * @param what what it is, and how to see its effect
+ * @param part its content if it affects what is applied; otherwise empty
+ * @param isHidden whether its effect can change although its content does not
  */
 record Aside(String file, Position position, String what, String part, boolean isHidden) {
     private boolean isOpen(Map<String, String> others) {
@@ -21,13 +21,13 @@ record Aside(String file, Position position, String what, String part, boolean i
     }
 
     /**
-     * One of a comparison.
+     * A skipped file in a comparison of two versions.
      *
-     * @param isOpen whether it makes a difference for the cluster that nobody has looked at
+     * @param isOpen whether it may change the cluster in a way that the plan does not show
      */
     record Told(Aside aside, boolean isOpen) {}
 
-    /** Those of both versions: of each file the new one. */
+    /** Merges the skipped files of both versions. The new version of a file wins. */
     static List<Told> of(List<Aside> before, List<Aside> after) {
         Map<String, String> old = parts(before);
         Map<String, String> now = parts(after);

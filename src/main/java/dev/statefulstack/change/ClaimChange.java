@@ -8,16 +8,16 @@ import dev.statefulstack.tree.ScalarNode;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/** A claim that stands for itself. Source: pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimUpdate. */
+/** A standalone PVC. Source: pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimUpdate. */
 final class ClaimChange {
     private static final Rule IMMUTABLE = Rule.fatal(
             "pvc-immutable-field",
-            "the API server refuses it: of a claim, little more than the size can change, and it can only grow",
+            "the API server rejects the change: most of a PVC's spec is immutable, and its size can only increase",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimUpdate");
     private static final Rule GROWS = Rule.info(
             "pvc-grows",
-            "the claim must be bound and its storage class needs allowVolumeExpansion: true, or the change is"
-                    + " refused; some storage drivers need a restart of the pod",
+            "the PVC must be bound and its StorageClass needs allowVolumeExpansion: true, or the change is"
+                    + " rejected; some storage drivers need a pod restart",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimUpdate");
 
     private static final KubernetesVersion ATTRIBUTES = new KubernetesVersion(34);
@@ -36,7 +36,7 @@ final class ClaimChange {
             } else if (attributes) {
                 subject.inPlace(difference, "");
             } else if (difference.after() == null && difference.behind(1).equals("volumeName")) {
-                // The binder wrote it, so it stands only in manifests that were read back from a cluster.
+                // The volume binder sets it, so only manifests that were exported from a cluster have it.
                 subject.add(Effect.NOTHING, CommonRules.KEPT, difference, difference.values() + ": kept");
             } else {
                 subject.add(
@@ -44,7 +44,7 @@ final class ClaimChange {
                         IMMUTABLE,
                         difference,
                         difference.values(),
-                        "make a new claim, have the system copy its data there, then delete the old one");
+                        "create a new PVC, let the system replicate its data to it, then delete the old one");
             }
         }
     }

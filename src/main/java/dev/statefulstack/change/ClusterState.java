@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
-/** The objects of a running cluster as the old version of manifests, and what was changed in them by hand. */
+/** The objects of a live cluster as the old version of the manifests, and their drift from what was last applied. */
 final class ClusterState {
     private static final Rule EDITED = Rule.warning(
             "edited-in-cluster",
-            "somebody changed the object after its manifest was applied, so the manifests no longer say what runs",
+            "the object was edited after its manifest was applied, so the cluster has drifted from the manifests",
             "Kubernetes documentation: declarative management of objects");
 
     static final Rule STUCK = Rule.warning(
@@ -55,7 +55,7 @@ final class ClusterState {
             Document old = pair.before();
             Document fresh = pair.after();
             if (pair.kind().equals("Secret")) {
-                // Nobody should have to print them.
+                // Secrets are never read from the cluster.
                 unknown.add(pair.kind());
             } else if (fresh == null) {
                 if (old != null && isMade(old)) {
@@ -79,7 +79,7 @@ final class ClusterState {
         }
     }
 
-    /** Whether a stack made it, and not a controller in its name. */
+    /** Whether a stack generated the object, as opposed to a controller that copied the stack's labels. */
     private static boolean isMade(Document document) {
         return Nodes.text(document.root(), "metadata", "labels", Labels.MANAGED_BY)
                         .equals(Labels.MANAGER)
@@ -101,9 +101,9 @@ final class ClusterState {
     }
 
     /**
-     * What it cannot know; empty for nothing.
+     * Notes on what could not be compared; empty for none.
      *
-     * @param isPart whether other files have other stacks
+     * @param isPart whether other files may hold other stacks
      */
     String hint(boolean isPart) {
         StringJoiner hint = new StringJoiner("\n");
@@ -120,7 +120,7 @@ final class ClusterState {
         return hint.toString();
     }
 
-    /** Says what differs from the manifests that were applied last, and which pods block a rollout. */
+    /** Reports drift from the last applied manifests, and pods that block a rollout. */
     void check(Verdicts verdicts) {
         for (Kept each : kept) {
             StoredObject object = each.object();
@@ -133,18 +133,20 @@ final class ClusterState {
                 changing.add(difference.path(0));
             }
             StringJoiner lines = new StringJoiner("\n");
+            boolean isScaled = false;
             for (Difference difference : differences(new Document(object.applied(), ""), edited)) {
                 if (changing.contains(difference.path(0))) {
+                    isScaled |= difference.startsWith("spec", "replicas");
                     lines.add(difference.path(0) + ": " + difference.values() + "; the manifests overwrite it");
                 }
             }
             for (Difference difference : differences(each.before(), object.document())) {
-                // Elsewhere, the server and controllers write as well.
+                // Other fields are also written by the API server and by controllers.
                 if (difference.startsWith("spec", "template", "spec")
                         || difference.startsWith("data")
                         || (difference.startsWith("spec", "selector")
                                 && each.after().kind().equals("Service"))) {
-                    lines.add(difference.path(0) + ": " + difference.values() + "; the manifests say nothing about it");
+                    lines.add(difference.path(0) + ": " + difference.values() + "; the manifests do not set it");
                 }
             }
             if (lines.length() > 0) {
@@ -153,15 +155,15 @@ final class ClusterState {
                         EDITED,
                         new Pair(each.before(), each.after()).spot(),
                         lines.toString(),
-                        "write into the manifests what you want to keep"
-                                + (lines.toString().contains("spec.replicas: ")
+                        "add the edits that you want to keep to the manifests"
+                                + (isScaled
                                         ? "; if an autoscaler sets the replicas, remove them from the manifests"
                                         : ""));
             }
         }
     }
 
-    /** The same verdicts, with what the status of a set adds to its rollout. */
+    /** Adjusts the rollout verdicts to the live status of each StatefulSet. */
     List<Verdict> over(List<Verdict> verdicts) {
         Map<String, Document> sets = new HashMap<>();
         for (Kept each : kept) {

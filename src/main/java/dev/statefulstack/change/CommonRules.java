@@ -9,21 +9,21 @@ final class CommonRules {
     static final Rule CREATED = Rule.info("change-created", "the object is new", "Kubernetes API reference");
     static final Rule KEPT = Rule.info(
             "change-kept",
-            "the server keeps the value that it chose, unless a manifest sets another one",
+            "the API server keeps the value that it allocated, unless a manifest sets another one",
             "kubernetes/kubernetes pkg/registry/core/service/storage patchAllocatedValues");
     static final Rule METADATA = Rule.info(
             "change-metadata",
-            "labels and annotations of the object are stored; pods have those of the pod template",
+            "the object's labels and annotations do not affect its pods, which get theirs from the pod template",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getPatch");
     static final Rule GONE = Rule.warning(
             "change-object-left",
-            "kubectl apply never deletes objects; only --prune, Helm and other tools do that keep a list of what"
+            "kubectl apply never deletes objects; only --prune does, and tools such as Helm that track what"
                     + " they applied",
             "Kubernetes documentation: declarative management of objects");
 
     private CommonRules() {}
 
-    /** Whether the values say all there is to say. */
+    /** Whether the rule is self-explanatory, so that reports omit its id and explanation. */
     static boolean isPlain(Rule rule) {
         return rule.equals(IN_PLACE) || rule.equals(CREATED) || rule.equals(KEPT) || rule.equals(METADATA);
     }

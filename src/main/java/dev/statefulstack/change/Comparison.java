@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * variable is one difference.
  */
 final class Comparison {
-    /** What tells items of a list apart, by the list's key, as in the patch merge keys of k8s.io/api. */
+    /** The field that identifies a list's items, by the list's key, as in the patch merge keys of k8s.io/api. */
     private static final Map<String, String> NAMES = new LinkedHashMap<>();
 
     static {
@@ -39,14 +39,14 @@ final class Comparison {
         NAMES.put("hostAliases", "ip");
     }
 
-    /** Below these keys every text is an amount. */
+    /** Every string below these keys is a resource quantity. */
     private static final List<String> AMOUNTS =
             List.of("limits", "requests", "capacity", "sizeLimit", "hard", "podFixed", "divisor", "target");
 
     private final List<Difference> found = new ArrayList<>();
     private final List<Difference> kept = new ArrayList<>();
 
-    /** Whether templates are compared by their bytes, and so amounts by their notation (EqualRevision). */
+    /** Whether templates are compared byte by byte, so that the notation of a quantity matters (EqualRevision). */
     private final boolean byBytes;
 
     private final Redactor redactor;
@@ -70,7 +70,7 @@ final class Comparison {
         return found;
     }
 
-    /** The fields that keep the server's choice, where it would choose something else for a new object. */
+    /** The defaulted fields that keep their stored value, although a new object would get a different default. */
     List<Difference> kept() {
         return kept;
     }
@@ -131,7 +131,7 @@ final class Comparison {
         }
     }
 
-    /** Items that have nothing to be known by are compared one by one where they are as many, else as a whole. */
+    /** Compares items without a merge key by position if the lists have the same length, otherwise as a whole. */
     private void positions(List<String> path, ListNode before, ListNode after) {
         if (before.items().size() == after.items().size() && allMaps(before) && allMaps(after)) {
             for (int i = 0; i < before.items().size(); i++) {
@@ -201,8 +201,8 @@ final class Comparison {
     }
 
     /**
-     * What the server filled in stays where neither version writes the field, whatever another default would be now. So
-     * does a service account, which the server also stores under its old name.
+     * A defaulted value stays if neither version sets the field, even if the default would now be different. So does a
+     * service account, which the API server also stores in the deprecated field.
      */
     private static boolean isKept(List<String> path, @Nullable Node before, @Nullable Node after) {
         return (Shape.isUnwritten(before) && (after == null || Shape.isUnwritten(after)))

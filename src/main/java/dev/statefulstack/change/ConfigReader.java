@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * What pods read of a ConfigMap or a Secret.
  *
- * @param keys that changed; none where any of them may have
+ * @param keys the keys that changed; empty if any key may have
  */
 record ConfigReader(Workload workload, String kind, String name, Set<String> keys) {
     /**
@@ -37,7 +37,7 @@ record ConfigReader(Workload workload, String kind, String name, Set<String> key
                         !variables(container).isEmpty() || !mounts(container).isEmpty());
     }
 
-    /** The container's variables whose values changed. Of an object that is read as a whole, each key is one. */
+    /** The container's variables whose values changed. With {@code envFrom}, each key is a variable. */
     List<String> variables(MapNode container) {
         List<String> variables = new ArrayList<>();
         String reference = isSecret() ? "secretKeyRef" : "configMapKeyRef";

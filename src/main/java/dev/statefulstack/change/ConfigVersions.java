@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The versions of ConfigMaps that are named by their content. A fixed name counts as one more version. */
+/** The versions of ConfigMaps whose names end with a content hash. A name without a hash counts as one more version. */
 final class ConfigVersions {
     private ConfigVersions() {}
 
@@ -54,7 +54,7 @@ final class ConfigVersions {
         Map<String, List<Document>> versions = new HashMap<>();
         before.forEach(document -> Groups.add(versions, family(document), document));
         versions.remove("");
-        // A finished Job keeps its reference until somebody deletes it.
+        // A finished Job keeps its reference until it is deleted.
         Set<String> referenced = referenced(
                 before.stream().filter(each -> !each.kind().equals("Job")).toList());
         for (Document document : after) {

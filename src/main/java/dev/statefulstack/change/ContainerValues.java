@@ -58,7 +58,7 @@ final class ContainerValues {
                         Nodes.text(reference, "key"));
     }
 
-    /** The sources of a credential, by the variable that has it, without {@code _FILE}; those of files by the empty string. */
+    /** The sources of a credential, by variable name without {@code _FILE}. Files have the empty string as their key. */
     Map<String, List<ValueSource>> of(Credential credential) {
         Map<String, List<ValueSource>> found = new LinkedHashMap<>();
         variables.forEach((name, source) -> {

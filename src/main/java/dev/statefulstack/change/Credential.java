@@ -23,7 +23,7 @@ public final class Credential {
         RELOAD,
         /** When the Job that reads it runs. */
         JOB,
-        /** The container reads it at its start, but the server has a copy of its own, which is changed by hand. */
+        /** The container reads it at startup, but the server stores a separate copy, which must be changed manually. */
         BY_HAND
     }
 
@@ -86,7 +86,7 @@ public final class Credential {
         return with(copy -> copy.variables = Pattern.compile(regex));
     }
 
-    /** It is in these files of the container. A mount path stands for all files of the mount. */
+    /** It is in these files of the container. A mount path means all files of the mount. */
     public Credential files(List<String> paths) {
         return with(copy -> copy.files = List.copyOf(paths));
     }

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Fields that no manifest has, and whose default would be another one for a new object. */
+/** Fields that neither manifest sets, and that keep their old default although a new object would get another one. */
 final class DefaultKept {
     static final Rule RULE = Rule.warning(
             "default-kept",
-            "the server chose the value when the object was created, and an apply does not change a field that is"
-                    + " in no manifest",
+            "the API server set the default when the object was created, and an apply does not change a field that"
+                    + " neither manifest sets",
             "kubernetes/kubernetes pkg/apis/networking/v1/defaults.go SetDefaults_NetworkPolicy; kubernetes/kubernetes pkg/apis/core/v1/defaults.go"
                     + " SetDefaults_Container");
 
     private record Harm(Effect effect, String what) {}
 
-    /** What happens where the field would have to be as the key says. */
+    /** The consequence of the old default, by the value that a new object would get. */
     private static final Map<String, Harm> HARMS = new LinkedHashMap<>();
 
     static {
         HARMS.put(
                 "policyTypes: [Ingress, Egress]",
-                new Harm(Effect.IGNORED, "the egress rules are stored and have no effect"));
+                new Harm(Effect.IGNORED, "the egress rules are stored but have no effect"));
         HARMS.put(
                 "policyTypes: [Ingress]",
                 new Harm(
@@ -31,7 +31,7 @@ final class DefaultKept {
                         "no egress rule is left, so the pods can open only connections that another policy allows"));
         HARMS.put(
                 "imagePullPolicy: Always",
-                new Harm(Effect.IGNORED, "a node that already has an image of this name does not pull a newer one"));
+                new Harm(Effect.IGNORED, "a node that has already pulled this tag does not pull a newer image"));
         HARMS.put(
                 "imagePullPolicy: IfNotPresent",
                 new Harm(
@@ -41,7 +41,7 @@ final class DefaultKept {
 
     private DefaultKept() {}
 
-    /** Looks at what {@link Comparison#kept} found. */
+    /** Checks the result of {@link Comparison#kept}. */
     static void check(ChangedObject subject, List<Difference> kept) {
         if (subject.pair().kind().equals("Job")) {
             return; // It has to be created again anyway.

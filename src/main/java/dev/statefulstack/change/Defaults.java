@@ -15,14 +15,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes out what the API server fills in, and takes away what is the same as nothing, so that two spellings of one
- * object are equal. Custom resources get no defaults: only their definition knows them.
+ * Normalizes an object: adds the API server's defaults and removes zero values, so that equivalent manifests compare
+ * equal. Custom resources get no defaults, because those are in their CRD.
  *
  * <p>Most defaults are data, in {@code defaults.yaml}; here are those that follow from other fields. Source:
  * pkg/apis/apps/v1/defaults.go, pkg/apis/core/v1/defaults.go and their neighbours.
  */
 final class Defaults {
-    /** Maps in which an empty text or {@code false} is a value: maps of texts, and one whose fields are all pointers. */
+    /** Maps in which an empty string or {@code false} is a value: string maps, and one whose fields are all pointers. */
     private static final List<String> TEXTS = List.of(
             "labels",
             "annotations",
@@ -39,7 +39,7 @@ final class Defaults {
             "requests",
             "hard");
 
-    /** Fields whose Go type has no room for "absent": false or 0 is the same as nothing. Source: k8s.io/api types. */
+    /** Fields whose Go type is not a pointer, so that false or 0 is the same as absent. Source: k8s.io/api types. */
     private static final List<String> PLAIN = List.of(
             "hostNetwork",
             "hostPID",
@@ -61,7 +61,7 @@ final class Defaults {
             "nodePort",
             "healthCheckNodePort");
 
-    /** What the API server adds to what users wrote; it stands in manifests that were read back from a cluster. */
+    /** Metadata that the API server adds. Manifests that were exported from a cluster have it. */
     private static final List<String> SERVER_METADATA = List.of(
             "managedFields",
             "resourceVersion",
@@ -122,19 +122,19 @@ final class Defaults {
                         });
     }
 
-    /** What is stored of a version that is applied over another. */
+    /** The object that is stored when one version is applied over another. */
     static MapNode over(Document before, Document after) {
         MapNode root = of(after);
         boolean completed = after.kind().equals("Job")
                 && Nodes.find(before.root(), "spec", "parallelism") == null
                 && Nodes.find(after.root(), "spec", "completions") == null;
-        // The server fills in completions only where there is no parallelism, and that it has filled in already.
+        // The API server defaults completions only if parallelism is unset, and it has already defaulted parallelism.
         return completed
                 ? spec(root, spec -> new Fields(spec).remove("completions").done())
                 : root;
     }
 
-    /** Whether the group is one of Kubernetes' own: none, a plain word, or one below k8s.io. */
+    /** Whether the API group is built in: the core group, a name without dots, or a subdomain of k8s.io. */
     private static boolean isOwn(String apiVersion) {
         int slash = apiVersion.indexOf('/');
         String group = slash < 0 ? "" : apiVersion.substring(0, slash);
@@ -161,7 +161,7 @@ final class Defaults {
         return tidy(written);
     }
 
-    // ---- what is the same as nothing
+    // ---- zero values
 
     /** In a custom resource, an empty map or list is a value, but an apply takes null for "absent". */
     private static MapNode withoutNulls(MapNode map) {
@@ -225,9 +225,8 @@ final class Defaults {
         return TEXTS.contains(key) && ((MapNode) value).entries().isEmpty();
     }
 
-    // ---- what follows from other fields
-
-    /** What holds the metadata and the spec of pods. */
+    // ---- defaults that depend on other fields
+    /** Normalizes a pod template, or a Pod. */
     private static MapNode template(MapNode template) {
         return spec(template, pod -> {
             Fields fields = new Fields(pod);
@@ -242,7 +241,7 @@ final class Defaults {
         });
     }
 
-    /** What only Pods themselves have, and templates don't (SetDefaults_Pod). */
+    /** Defaults that apply to Pods but not to pod templates (SetDefaults_Pod). */
     private static MapNode pod(MapNode spec) {
         boolean hostNetwork = Nodes.text(spec, "hostNetwork").equals("true");
         UnaryOperator<MapNode> container = each -> new Fields(each)
@@ -296,7 +295,7 @@ final class Defaults {
                 .done();
     }
 
-    /** A claim, or the template of one. */
+    /** Normalizes a PVC, or a volume claim template. */
     private static MapNode claim(MapNode claim) {
         return new Fields(claim)
                 .remove("status", "apiVersion", "kind")
@@ -310,7 +309,7 @@ final class Defaults {
             fields.orElse("completions", ScalarNode.integer(1));
         }
         if (!fields.text("manualSelector").equals("true")) {
-            // The server makes the selector, and puts its labels into the template.
+            // The API server generates the selector, and adds its labels to the template.
             fields.remove("selector", "manualSelector").in("template", Defaults::withoutJobLabels);
         }
         return fields.orElse(

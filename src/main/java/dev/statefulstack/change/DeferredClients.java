@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /**
  * The part of a file that is applied only when the servers have new passwords.
  *
- * @param documents none where the file has no such clients, or no label tells them from the servers
+ * @param documents empty if the file has no such clients, or no label distinguishes them from the servers
  * @param label empty where the whole file is deferred
  */
 record DeferredClients(List<Document> documents, String label, Set<String> values) {

@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code doctor} knows of one system. A {@code SystemSpec} declares the parts.
+ * How {@code doctor} diagnoses one system. A {@code SystemSpec} declares the parts.
  *
  * @param owns whether a StatefulSet's pods are members of the system
- * @param questions for a pod of such a StatefulSet
+ * @param questions the health checks for a pod of such a StatefulSet
  * @param isReplicated whether each ready member of such a StatefulSet has a copy of all data
  * @param recovery null where it is not known
  * @param onceRunning what to change in such a StatefulSet after its cluster has bootstrapped; empty for nothing

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path keys, and items of lists as {@code [name]}
  * @param before null where the field is new
- * @param after null where the field is gone
+ * @param after null where the field was removed
  * @param placeBefore where it was, or where its parent was
  * @param placeAfter likewise
  * @param order whether both are lists of the same items in another order
- * @param redactor knows the secrets of both versions of the object
+ * @param redactor masks the secrets of both versions of the object
  */
 record Difference(
         List<String> path,
@@ -35,7 +35,7 @@ record Difference(
         return path.size() >= keys.length && path.subList(0, keys.length).equals(Arrays.asList(keys));
     }
 
-    /** The key that stands behind {@code keys}; empty where the path ends there. */
+    /** The path segment at this index; empty if the path is shorter. */
     String behind(int keys) {
         return path.size() > keys ? path.get(keys) : "";
     }
@@ -59,7 +59,7 @@ record Difference(
     /** {@code 10Gi -> 20Gi}. */
     String values() {
         if (order) {
-            return "another order: " + Values.show(redactor.node(Objects.requireNonNull(after)));
+            return "reordered: " + Values.show(redactor.node(Objects.requireNonNull(after)));
         }
         return Values.change(redactor, before, after);
     }

@@ -4,31 +4,31 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of a difference between two versions of manifests; the worst first. */
+/** The effect of a difference between two versions of the manifests, from most to least severe. */
 public enum Effect {
-    /** The API server refuses the object, and with it every other change of the object. */
+    /** The API server rejects the object, including all other changes to it. */
     REJECTED,
-    /** It is applied, and may cost data or a majority, or leave clients without an answer. */
+    /** The change is applied, but may cause data loss, loss of quorum or downtime. */
     AT_RISK,
-    /** It is accepted, and what it asks for does not happen. */
+    /** The change is accepted, but does not have the intended effect. */
     IGNORED,
-    /** The object, or what it owned, stays in the cluster although no manifest has it any more. */
+    /** The object, or what it owned, stays in the cluster although it was removed from the manifests. */
     LEFT_BEHIND,
     /** Pods are replaced. */
     ROLLS,
-    /** It acts, and no pod is replaced. */
+    /** The change takes effect without replacing pods. */
     IN_PLACE,
-    /** Somebody changed it in the cluster since it was applied. */
+    /** The object was edited in the cluster after it was last applied. */
     EDITED,
     /** The object is new. */
     CREATED,
-    /** It is stored, and nothing acts on it. */
+    /** The change is stored, but has no effect. */
     NOTHING;
 
-    /** What the plan of a change fails on, unless the user says otherwise. */
+    /** The effects that make {@code plan} exit with code 1, unless {@code --fail-on} names others. */
     public static final List<Effect> FAILING = List.of(REJECTED, AT_RISK, IGNORED);
 
-    /** As options and JSON write it: {@code at-risk}. */
+    /** The name in options and JSON: {@code at-risk}. */
     public String id() {
         return toString().replace(' ', '-');
     }
@@ -43,7 +43,7 @@ public enum Effect {
         return null;
     }
 
-    /** As a person reads it: {@code at risk}. */
+    /** The name in text reports: {@code at risk}. */
     @Override
     public String toString() {
         return this == NOTHING ? "no effect" : name().toLowerCase(Locale.ROOT).replace('_', ' ');

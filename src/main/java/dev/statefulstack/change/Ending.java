@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 /**
  * A fatal log message that has one cause. For messages of a server that keeps running, see {@link LogMessage}.
  *
- * @param words a regular expression that is found in one line of its log, whatever the case
- * @param advice why it was logged, and the way out
- * @param question that another member answers, and that the way out begins with; none where nobody has to be asked
+ * @param words a case-insensitive regular expression that is found in one log line
+ * @param advice why it was logged, and how to fix it
+ * @param question a command to run in another member as the first step of the fix; empty for none
  * @param condition what must be true of the StatefulSet for the advice to apply
  */
 public record Ending(String words, Advice advice, List<String> question, Predicate<Workload> condition) {
@@ -22,7 +22,7 @@ public record Ending(String words, Advice advice, List<String> question, Predica
         this(words, Advice.of(why), List.of(question), set -> true);
     }
 
-    /** Adds a way out that destroys the member's data. See {@link Advice#destructive}. */
+    /** Adds a fix that destroys the member's data. See {@link Advice#destructive}. */
     public Ending destructive(String text) {
         return new Ending(words, new Advice(advice.text(), text), question, condition);
     }

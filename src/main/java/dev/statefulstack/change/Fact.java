@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @param pod empty for the pod that answered; {@link #CLUSTER} for no pod in particular
  * @param what is wrong, with the values
- * @param next a program that shows more or fixes it, to run in the container that answered; empty to repeat the question
+ * @param next a command that shows more or fixes it, to run in the container that answered; empty to repeat the health check
  * @param position how recent a member's data is; larger is newer
  */
 public record Fact(Kind kind, String pod, String what, Advice advice, List<String> next, long position) {
@@ -40,12 +40,12 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
         return of(Kind.PROBLEM, what, 0);
     }
 
-    /** Something is wrong by itself, and ranks before crashes and failed probes. */
+    /** A root cause, which ranks above crashes and failed probes. */
     public static Fact cause(String what) {
         return of(Kind.CAUSE, what, 0);
     }
 
-    /** The server refuses writes for lack of disk space, even if some is left. {@code doctor} adds the PVC and the way out. */
+    /** The server rejects writes for lack of disk space, even if some is left. {@code doctor} adds the PVC and the fix. */
     public static Fact volumeFull(String evidence) {
         return of(Kind.VOLUME_FULL, evidence, 0);
     }
@@ -88,12 +88,12 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
         return about(CLUSTER);
     }
 
-    /** Why it matters, and the way out. It must destroy no data: see {@link #destructive}. */
+    /** Why it matters, and how to fix it. The fix must destroy no data: see {@link #destructive}. */
     public Fact why(String text) {
         return new Fact(kind, pod, what, new Advice(text, advice.destructive()), next, position);
     }
 
-    /** A way out that destroys the member's data. See {@link Advice#destructive}. */
+    /** A fix that destroys the member's data. See {@link Advice#destructive}. */
     public Fact destructive(String text) {
         return new Fact(kind, pod, what, new Advice(advice.text(), text), next, position);
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** The fields of a map while they are normalised. What is filled in stands where its map stands. */
+/** The fields of a map during normalization. Defaults get the source position of their map. */
 final class Fields {
     private final Map<String, MapNode.Entry> entries = new LinkedHashMap<>();
     private final Position position;
@@ -32,7 +32,7 @@ final class Fields {
         return entry != null && entry.value() instanceof ScalarNode scalar ? scalar.text() : "";
     }
 
-    /** What the API server fills in. A map or a list stands where this map stands. */
+    /** Sets a default, unless the field is present. */
     Fields orElse(String key, Node value) {
         entries.putIfAbsent(key, new MapNode.Entry(key, Shape.unwritten(value, position)));
         return this;

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Reads files of a revision through the program git, which knows every form of repository. Objects are read as they are:
- * no filter, no text conversion and no hook of the repository runs.
+ * Reads the files of a revision with the git CLI, which supports every repository format. Blobs are read raw: none of the
+ * repository's filters, text conversions or hooks run.
  */
 final class Git {
     /** Local reads take milliseconds; a partial clone may have to fetch. */
@@ -27,7 +27,7 @@ final class Git {
     }
 
     /**
-     * The files below a folder, or the one file, by path below the folder; a file by its last name.
+     * The manifests below a folder, by relative path; for a single file, its content under an empty path.
      *
      * @param place {@code HEAD:deploy}, as {@code git show} takes it
      */
@@ -36,13 +36,13 @@ final class Git {
     }
 
     /**
-     * The commit where the checked out branch left another one.
+     * The merge base of HEAD and a revision.
      *
-     * @throws UnusableInputException if there is none here, with what to fetch
+     * @throws UnusableInputException if this clone does not have it; the message says what to fetch
      */
     String base(String revision) {
         if (revision.isEmpty() || revision.startsWith("-")) {
-            throw new UnusableInputException("'" + revision + "' is no revision; write one such as origin/main");
+            throw new UnusableInputException("'" + revision + "' is not a git revision; specify one such as origin/main");
         }
         try {
             run(revision, "cat-file", "-e", revision + "^{commit}");
@@ -57,12 +57,12 @@ final class Git {
             return text(run(revision, "merge-base", "HEAD", revision)).strip();
         } catch (UnusableInputException none) {
             throw new UnusableInputException(
-                    "this clone does not reach back to where the branch left " + revision
+                    "this clone is too shallow to contain the merge base of HEAD and " + revision
                             + "\n  fix: git fetch --unshallow, or fetch-depth: 0 for actions/checkout, or GIT_DEPTH: \"0\" in GitLab");
         }
     }
 
-    /** The path of the directory in its repository: empty at the top, else with a slash behind it. */
+    /** The directory's path in its repository, with a trailing slash; empty at the root. */
     String prefix() {
         return text(run("the working directory", "rev-parse", "--show-prefix")).replace("\n", "");
     }
@@ -77,10 +77,10 @@ final class Git {
         }
     }
 
-    /** The same for other files than manifests. */
+    /** The files below a folder whose relative paths match. */
     Map<String, byte[]> read(String place, Predicate<String> wanted) {
         if (place.startsWith("-")) {
-            throw new UnusableInputException(place + ": no revision begins with a dash");
+            throw new UnusableInputException(place + ": a git revision cannot start with a dash");
         }
         String kind = text(run(place, "cat-file", "-t", place)).strip();
         Map<String, byte[]> files = new LinkedHashMap<>();
@@ -97,7 +97,7 @@ final class Git {
                 continue;
             }
             String blob = words[0].equals(LINK) ? target(place, path) : words[0].startsWith("100") ? words[2] : "";
-            // Submodules, and links out of the repository, have no text here.
+            // Submodules, and links that leave the repository, have no blob.
             if (!blob.isEmpty()) {
                 files.put(path, run(place, "cat-file", "blob", blob));
             }
@@ -105,7 +105,7 @@ final class Git {
         return files;
     }
 
-    /** The file that a symbolic link leads to, by its id; empty where that is none of the revision. */
+    /** The blob id of a symbolic link's target; empty if the target is not a file of the revision. */
     private String target(String place, String path) {
         String name = place + (place.endsWith(":") || place.endsWith("/") ? "" : "/") + path;
         String[] words = text(ask(place, name + "\n", "cat-file", "--batch-check", "--follow-symlinks"))
@@ -118,7 +118,7 @@ final class Git {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** What the command prints; {@code place} is what the user asked for. */
+    /** Returns the command's output. {@code place} is the user's argument, for error messages. */
     private byte[] run(String place, String... arguments) {
         return ask(place, "", arguments);
     }

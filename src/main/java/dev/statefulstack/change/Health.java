@@ -7,19 +7,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A question to a member whose container runs, ready or not. {@code doctor --ask-servers} asks it with {@code kubectl exec}.
+ * A health check for a member whose container runs, ready or not. {@code doctor --ask-servers} runs it with {@code kubectl exec}.
  *
- * @param container that has the program
- * @param program with its arguments; it changes nothing
- * @param answer is found in each answer, on standard output or standard error; anything else says why there is none
- * @param facts what an answer proves
+ * @param container where the command runs
+ * @param program a read-only command with its arguments
+ * @param answer is found in every valid response, on standard output or standard error; other output is an error message
+ * @param facts what a response proves
  */
 public record Health(String container, List<String> program, Pattern answer, Function<String, List<Fact>> facts) {
     public Health {
         program = List.copyOf(program);
     }
 
-    /** For answers that show at most one problem of the pod that was asked; an empty string is none. */
+    /** For responses that show at most one problem, of the pod that was checked. An empty string means healthy. */
     public Health(String container, List<String> program, String answer, UnaryOperator<String> problem) {
         this(container, program, Pattern.compile(answer), text -> {
             String what = problem.apply(text);

@@ -14,14 +14,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the API server refuses in a manifest, whatever was applied before it, as far as the lint knows it. */
+/** Validation errors that {@code lint} can detect, and that make the API server reject a manifest whatever was applied before. */
 final class Invalid {
     static final Rule RULE = Rule.fatal(
             "manifest-invalid",
-            "the API server refuses the object, and with it every other change of the object",
+            "the API server rejects the object, including all other changes to it",
             "kubernetes/kubernetes pkg/apis/*/validation/validation.go");
 
-    /** The lint's rules for that; its others are about what the API server takes. */
+    /** The lint rules for such errors. The API server accepts manifests that break the other rules. */
     private static final List<String> REFUSED = List.of(
             "container-duplicate",
             "env-name-illegal",
@@ -40,7 +40,7 @@ final class Invalid {
             "value-illegal",
             "volume-mount-undefined");
 
-    /** The first version that looks at the pod template of a StatefulSet. */
+    /** The first version that validates the pod template of a StatefulSet. */
     private static final KubernetesVersion VALIDATES = new KubernetesVersion(34);
 
     private Invalid() {}
@@ -50,7 +50,7 @@ final class Invalid {
         Checks.runAll(new Inventory(List.of(document.reportingTo(report)), version));
         List<Finding> refused = new ArrayList<>();
         for (Finding finding : report.findings()) {
-            // What something fills in later is legal then, or nobody can know.
+            // A variable is substituted before the apply, so its value cannot be validated here.
             if (REFUSED.contains(finding.id()) && !FieldTypes.hasVariable(finding.what())) {
                 refused.add(finding);
             }
@@ -62,7 +62,7 @@ final class Invalid {
         return finding.position().equals(Position.NONE) ? pair.spot().after() : finding.position();
     }
 
-    /** Says what is wrong only since this version: an object that is there was accepted somehow. */
+    /** Reports only errors that the old version did not have: an existing object was evidently accepted. */
     static void check(Pair pair, KubernetesVersion version, Verdicts verdicts) {
         List<Finding> refused = pair.after() == null ? List.of() : in(pair.after(), version);
         if (refused.isEmpty()) {
@@ -75,7 +75,7 @@ final class Invalid {
             }
         }
         for (Finding finding : refused) {
-            // No object can have got such a name or kind.
+            // No existing object can have such a name or kind.
             boolean impossible = List.of("object-name-illegal", "kind-misspelt").contains(finding.id());
             if (impossible || !known.contains(finding.id() + finding.what())) {
                 String object = pair.document().toString();
@@ -89,8 +89,8 @@ final class Invalid {
                         new Spot(pair, path, pair.spot().before(), place(finding, pair)),
                         pair.document().redactor().message(finding.what(), finding.position())
                                 + (taken
-                                        ? "; below " + VALIDATES + " the API server accepts the set and refuses its"
-                                                + " pods"
+                                        ? "; before Kubernetes " + VALIDATES + ", the API server accepts the"
+                                                + " StatefulSet but rejects its pods"
                                         : ""),
                         finding.fix());
             }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Verdicts for programs. */
+/** The JSON report of {@code plan}. */
 final class JsonReport {
     private JsonReport() {}
 
@@ -88,7 +88,7 @@ final class JsonReport {
                 "why", verdict.rule().why(),
                 "fix", verdict.remedy().fix(),
                 "source", verdict.rule().source(),
-                // As it was called before there were steps for the whole change.
+                // Kept for compatibility: "steps" replaces it.
                 "do", verdict.remedy().lines());
         if (verdict.effect() == Effect.ROLLS) {
             object.put("pods", verdict.pods());
@@ -99,7 +99,7 @@ final class JsonReport {
         return object;
     }
 
-    /** Null for a version that has no place to show. */
+    /** Null if the position is unknown. */
     private static @Nullable Object of(Position position) {
         return position.equals(Position.NONE)
                 ? null

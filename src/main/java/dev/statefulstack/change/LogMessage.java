@@ -7,17 +7,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A log message that proves something, whether or not the server exits. {@code doctor} takes its last occurrence in the current
- * part of the log: for a ready pod the last minute, for another one all since shortly before it was last ready, and the end of
- * the previous container's log until the pod has recovered.
+ * part of the log. For a ready pod, that is the last minute. For an unready pod, it starts shortly before the pod was last ready.
+ * It includes the end of the previous container's log until the pod has recovered.
  *
  * <pre>{@code
  * LogMessage.volumeFull("flood stage disk watermark").until("low disk watermark .* no longer exceeded")
  * LogMessage.of("waiting for leader to bootstrap", Fact.empty()).until("bootstrapped from leader")
  * }</pre>
  *
- * @param words are found in one line, whatever the case
+ * @param words a case-insensitive pattern that is found in one line
  * @param facts what the line proves
- * @param over a later line with these words cancels it; null for none
+ * @param over a later line with this pattern cancels the message; null for none
  */
 public record LogMessage(
         Pattern words,
@@ -34,12 +34,12 @@ public record LogMessage(
         return new LogMessage(Pattern.compile(words, Pattern.CASE_INSENSITIVE), facts, null);
     }
 
-    /** The system's own words for a full volume. "No space left on device" is known of all systems. */
+    /** The system's message for a full volume. "No space left on device" is recognized for all systems. */
     public static LogMessage volumeFull(String words) {
         return of(words, Fact.volumeFull(""));
     }
 
-    /** A later line with these words shows that it is over. */
+    /** A later line with this pattern shows that the problem is resolved. */
     public LogMessage until(String later) {
         return new LogMessage(words, facts, Pattern.compile(later, Pattern.CASE_INSENSITIVE));
     }

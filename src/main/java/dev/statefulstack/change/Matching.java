@@ -14,7 +14,7 @@ import java.util.Map;
 final class Matching {
     private Matching() {}
 
-    /** In the order of the new version; then what is gone. */
+    /** In the order of the new version, followed by the removed objects. */
     static List<Pair> of(List<Document> before, List<Document> after) {
         Map<String, Document> old = new LinkedHashMap<>();
         for (Document document : before) {
@@ -50,14 +50,14 @@ final class Matching {
         return group(document) + "/" + document.kind() + "/" + document.namespace() + "/" + document.name();
     }
 
-    /** The version of a group is how an object is shown, not what it is. */
+    /** The API version is only a representation of the object, and not part of its identity. */
     private static String group(Document document) {
         String version = Nodes.text(document.root(), "apiVersion");
         int slash = version.indexOf('/');
         return slash < 0 ? "" : version.substring(0, slash);
     }
 
-    /** The only object of the name where one of both leaves its namespace to the command that applies it. */
+    /** The key of the only object with the same name, where either manifest omits the namespace; otherwise empty. */
     private static String withoutNamespace(Document document, Map<String, Document> others) {
         String found = "";
         for (Map.Entry<String, Document> other : others.entrySet()) {

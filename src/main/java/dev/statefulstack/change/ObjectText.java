@@ -47,7 +47,7 @@ public final class ObjectText {
             add(document.root(), "put a line with --- between the objects");
         }
         if (objects.isEmpty() && mistakes.isEmpty()) {
-            mistakes.add(new Mistake("there is no manifest in the text", MANIFEST));
+            mistakes.add(new Mistake("the string contains no manifest", MANIFEST));
         }
     }
 
@@ -60,7 +60,7 @@ public final class ObjectText {
         return mistakes;
     }
 
-    /** Duplicate keys that cost a value, but no whole object. */
+    /** Duplicate keys that drop a value, but not a whole object. */
     public List<YamlProblem> duplicateKeys() {
         return List.copyOf(duplicateKeys.values());
     }
@@ -81,10 +81,10 @@ public final class ObjectText {
         } else if (Nodes.text(root, "apiVersion").startsWith("kustomize.config.k8s.io/") && !isNamed) {
             mistake(
                     root.position(),
-                    "a " + kind + " is a file for Kustomize, not an object of a cluster",
+                    "a " + kind + " is a Kustomize file, not a Kubernetes object",
                     "save it as kustomization.yaml in the output folder, and name it in --keep");
         } else if (!isNamed && Nodes.text(root, "metadata", "generateName").isEmpty()) {
-            mistake(root.position(), "a " + kind + " without metadata.name", "give it one");
+            mistake(root.position(), "a " + kind + " without metadata.name", "set metadata.name");
         } else {
             Document document = new Document(root, "");
             Position first = isNamed ? seen.putIfAbsent(Matching.key(document), root.position()) : null;
@@ -96,7 +96,7 @@ public final class ObjectText {
         }
     }
 
-    /** A custom resource such as an {@code AllowList} may have items too; it has a name, and they are no objects. */
+    /** A custom resource such as an {@code AllowList} may have items too, but it has a name and they are not objects. */
     private static boolean isList(MapNode root, boolean isNamed) {
         return Nodes.text(root, "kind").endsWith("List")
                 && root.get("items") != null

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * One object in both versions.
  *
  * @param before null where the object is new
- * @param after null where the object is gone
+ * @param after null where the object was removed
  */
 public record Pair(@Nullable Document before, @Nullable Document after) {
     public Pair {
@@ -20,7 +20,7 @@ public record Pair(@Nullable Document before, @Nullable Document after) {
         }
     }
 
-    /** The object as it will be, or as it was where it is gone. */
+    /** The new version of the object, or the old one if it was removed. */
     public Document document() {
         return after == null ? required(before) : after;
     }
@@ -62,12 +62,12 @@ public record Pair(@Nullable Document before, @Nullable Document after) {
                 after == null ? Position.NONE : after.root().position());
     }
 
-    /** The field at the path, where it is in each version, or as near as the version has it. */
+    /** The position of a field in each version, or of its nearest ancestor if the field is absent. */
     public Spot spot(String... path) {
         return new Spot(this, String.join(".", path), position(before, path), position(after, path));
     }
 
-    /** A place that has been found already, such as an environment variable. */
+    /** The position of nodes that the caller has already found, such as an environment variable. */
     public Spot spot(String path, @Nullable Node inBefore, @Nullable Node inAfter) {
         return new Spot(
                 this,

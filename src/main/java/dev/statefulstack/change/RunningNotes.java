@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What systems ask for after their cluster has bootstrapped, and the new manifests still lack. */
+/** Notes on settings that should change after a cluster has bootstrapped, and that the new manifests still lack. */
 public final class RunningNotes {
     private RunningNotes() {}
 
@@ -17,13 +17,13 @@ public final class RunningNotes {
         return Nodes.integer(stored.document().root(), 0, "status", "readyReplicas") * 2L > stored.replicas();
     }
 
-    /** The other notes, and one line for each of these. */
+    /** Appends one line per note to the other notes. */
     static String after(String others, List<Document> stored, List<Document> applied, List<SystemRules> systems) {
         Set<String> running = new HashSet<>();
         for (Workload set : Workload.statefulSetsIn(stored)) {
             if (isRunning(set)) {
                 running.add(set.namespace() + "/" + set.name());
-                // A manifest without a namespace goes to the one that was read.
+                // A manifest without a namespace is applied to the namespace that was read.
                 running.add("/" + set.name());
             }
         }

@@ -8,12 +8,12 @@ import dev.statefulstack.tree.Node;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Pods whose manifest names a service account no longer. */
+/** Workloads from whose manifest {@code serviceAccountName} was removed. */
 final class ServiceAccountKept {
     static final Rule RULE = Rule.warning(
             "service-account-kept",
-            "the server also stores the account under the old field name serviceAccount; an apply does not remove"
-                    + " it, so pods keep the account and its permissions",
+            "the API server also stores the name in the deprecated field serviceAccount, which an apply does not remove,"
+                    + " so pods keep the ServiceAccount and its permissions",
             "kubernetes/kubernetes pkg/apis/core/v1/conversion.go Convert_core_PodSpec_To_v1_PodSpec");
 
     private ServiceAccountKept() {}
@@ -25,12 +25,12 @@ final class ServiceAccountKept {
                     Effect.IGNORED,
                     RULE,
                     pair.spot("serviceAccountName", old, null),
-                    "the manifest no longer names " + Nodes.text(old) + ", and the pods still use it",
-                    "write serviceAccountName: default instead; it replaces the pods");
+                    "the manifest no longer names " + Nodes.text(old) + ", but the pods still use it",
+                    "set serviceAccountName: default instead; this replaces the pods");
         }
     }
 
-    /** What names the account; null where nothing does, or the object makes no pods. */
+    /** The field that names the ServiceAccount; null if it is absent, or the object is not a workload. */
     private static @Nullable Node account(Document document) {
         for (Workload workload : Workload.in(List.of(document))) {
             Node name = Nodes.find(workload.template(), "spec", "serviceAccountName");

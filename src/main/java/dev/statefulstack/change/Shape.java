@@ -49,7 +49,7 @@ final class Shape {
         }
     }
 
-    /** That of a kind that is not listed is empty. */
+    /** Empty for a kind that is not listed. */
     static Shape of(String kind) {
         return KINDS.getOrDefault(kind, new Shape(new MapNode(List.of())));
     }
@@ -77,7 +77,7 @@ final class Shape {
         return fields.done();
     }
 
-    /** A value that the server fills in. It was spelled nowhere. */
+    /** Marks a value as a default of the API server, by giving it no source spelling. */
     static Node unwritten(Node value, Position place) {
         if (value instanceof ScalarNode scalar) {
             return new ScalarNode(scalar.kind(), scalar.text(), Position.NONE, "");
@@ -92,7 +92,7 @@ final class Shape {
         return new MapNode(((MapNode) value).entries(), place);
     }
 
-    /** Whether the server filled it in: a value, or a list of values. */
+    /** Whether a value, or all values of a list, are defaults of the API server. */
     static boolean isUnwritten(@Nullable Node node) {
         if (node instanceof ListNode list) {
             return !list.items().isEmpty() && list.items().stream().allMatch(Shape::isUnwritten);

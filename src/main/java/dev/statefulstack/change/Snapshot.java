@@ -22,15 +22,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All manifests of one version, wherever they are kept. */
+/** One version of the manifests: from files, a git revision, a string or a live cluster. */
 public final class Snapshot {
-    /** The name of what a command line calls {@code -}. */
+    /** The name of the snapshot for the argument {@code -}. */
     public static final String STANDARD_INPUT = "standard input";
 
     private static final int MOST_ASIDES = 10;
     private static final String KUSTOMIZATION = "kustomization.yaml";
 
-    /** Letters of a commit that nobody mistakes for another one. */
+    /** The length of an abbreviated commit id that is unambiguous in practice. */
     private static final int SHORT_ID = 12;
 
     private final String name;
@@ -41,7 +41,7 @@ public final class Snapshot {
     private final List<Aside> asides;
     private final Map<String, String> builds;
 
-    /** Null for one of several clusters, which has no further ones in it. */
+    /** Null for the snapshot of one of several clusters, which cannot be split further. */
     private final @Nullable VersionFiles files;
 
     private Snapshot(
@@ -66,14 +66,14 @@ public final class Snapshot {
     }
 
     /**
-     * Reads what a command line names: a folder, a file, or a folder or file of a git revision as {@code HEAD:deploy}. A
-     * path that exists is a path, whatever it looks like; {@code -} is standard input.
+     * Reads a command-line argument: a folder, a file, a path in a git revision such as {@code HEAD:deploy}, or {@code -} for
+     * standard input. An existing path takes precedence over a git revision.
      *
      * @throws UnusableInputException if it cannot be read, or holds no manifests
      */
     public static Snapshot read(String argument) {
         if (argument.isEmpty()) {
-            throw new UnusableInputException("a version has an empty name; is a variable not set?");
+            throw new UnusableInputException("the path of a version is empty; check for an unset shell variable");
         }
         if (argument.equals("-")) {
             return ofStandardInput(System.in);
@@ -91,12 +91,11 @@ public final class Snapshot {
             return ofRevision(Path.of("."), argument);
         }
         throw new UnusableInputException("there is no file or folder '" + argument
-                + "'; a folder of a git revision is written " + "HEAD:" + argument);
+                + "'; for a folder in a git revision, write HEAD:" + argument);
     }
 
     /**
-     * Reads a file, or all files of a folder and of those below it that end in {@code .yaml}, {@code .yml} or
-     * {@code .json}.
+     * Reads a file, or all {@code .yaml}, {@code .yml} and {@code .json} files in a folder and its subfolders.
      *
      * @throws UnusableInputException if one cannot be read, or there are no manifests
      */
@@ -132,7 +131,7 @@ public final class Snapshot {
      * @param repository a directory in the repository
      * @param place as {@code git show} takes it: {@code HEAD:deploy} from the top of the repository,
      *     {@code HEAD:./deploy} from the directory
-     * @throws UnusableInputException if git does not know it, or it holds no manifests
+     * @throws UnusableInputException if git cannot find it, or it holds no manifests
      */
     public static Snapshot ofRevision(Path repository, String place) {
         Git git = new Git(repository);
@@ -140,7 +139,7 @@ public final class Snapshot {
         boolean isFile = files.size() == 1 && files.get(0).asked();
         VersionFiles read = VersionFiles.read(place, files, Collections.emptyMap(), missing -> {
             int path = place.indexOf(':') + 1;
-            // Without a dot, git begins at the top of the repository.
+            // Without a leading dot, git resolves the path from the repository's root.
             String dot = place.startsWith("./", path) || place.startsWith("../", path) ? "./" : "";
             String other = place.substring(0, path)
                     + dot
@@ -158,12 +157,12 @@ public final class Snapshot {
     }
 
     /**
-     * What the command line calls the folder at the commit where the checked out branch left another one; empty where the
-     * folder was not there yet.
+     * Returns the argument for {@link #read} that names the folder at the merge base of HEAD and a revision. It is empty if the
+     * folder did not exist at that commit.
      *
      * @param folder in the working directory, or an absolute path
      * @param revision such as {@code origin/main}
-     * @throws UnusableInputException if git does not know the revision, or the clone does not reach back so far
+     * @throws UnusableInputException if git cannot find the revision, or the clone is too shallow
      */
     public static String base(String folder, String revision) {
         Git git = new Git(Path.of("."));
@@ -174,8 +173,7 @@ public final class Snapshot {
     }
 
     /**
-     * What the command line calls the folder itself where a git revision of it was named, and from the working directory
-     * where it lies below that.
+     * Returns the path of a folder without its git revision, relative to the working directory where possible.
      *
      * @param place a folder, or one of a git revision
      */
@@ -183,7 +181,7 @@ public final class Snapshot {
         int colon = place.indexOf(':');
         if (colon > 0 && !Files.exists(Path.of(place))) {
             String path = place.substring(colon + 1);
-            // Without a dot, git begins at the top of the repository. Source: gitrevisions(7), <rev>:<path>.
+            // Without a leading dot, git resolves the path from the repository's root. Source: gitrevisions(7), <rev>:<path>.
             boolean isRelative = path.startsWith("./") || path.startsWith("../");
             Path start = Path.of(isRelative ? "" : new Git(Path.of(".")).prefix());
             return slashes(start.relativize(Path.of(path).normalize()));
@@ -205,11 +203,11 @@ public final class Snapshot {
     }
 
     /**
-     * Some files of a folder, or of a folder of a git revision, for those who know which of them are theirs.
+     * Reads the named files from a folder, which may be in a git revision.
      *
-     * @param names their paths below the folder
-     * @return the texts of those that are there; none where there is no such folder
-     * @throws UnusableInputException if one cannot be read, or git does not know the folder
+     * @param names paths relative to the folder
+     * @return the contents of the files that exist; empty if the folder does not exist
+     * @throws UnusableInputException if a file cannot be read, or git cannot find the folder
      */
     public static Map<String, String> texts(String folder, Collection<String> names) {
         Map<String, String> texts = new LinkedHashMap<>();
@@ -235,21 +233,21 @@ public final class Snapshot {
     }
 
     /**
-     * Takes texts, such as those of {@code Manifests.files()}; there may be none.
+     * Parses file contents, such as those of {@code Manifests.files()}. The map may be empty.
      *
-     * @param name what to call them, such as the folder that they would be written to
-     * @param files names and texts
-     * @throws UnusableInputException if one is no manifest
+     * @param name the name in reports, such as the folder that the files would be written to
+     * @param files contents by file name
+     * @throws UnusableInputException if a file is not a manifest
      */
     public static Snapshot ofFiles(String name, Map<String, String> files) {
         return ofFiles(name, files, Collections.emptyMap());
     }
 
     /**
-     * The same where it is known from which lines of the user's code the texts come.
+     * Parses file contents, and records the lines of the user's code that generated them.
      *
-     * @param origins by the names of the files, as {@link Document} takes them
-     * @throws UnusableInputException if one is no manifest
+     * @param origins by file name, in the form that {@link Document} accepts
+     * @throws UnusableInputException if a file is not a manifest
      */
     public static Snapshot ofFiles(String name, Map<String, String> files, Map<String, Object> origins) {
         List<Source> sources = new ArrayList<>();
@@ -263,17 +261,17 @@ public final class Snapshot {
     }
 
     /**
-     * Takes one text with all manifests; it may be empty.
+     * Parses a string with all manifests. It may be empty.
      *
-     * @param name what to call it, for positions
-     * @throws UnusableInputException if it is no YAML, or not all of it is manifests
+     * @param name the file name in reports
+     * @throws UnusableInputException if it is not valid YAML, or a document is not a manifest
      */
     public static Snapshot ofText(String name, String yaml) {
         return ofBytes(name, yaml.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * Reads one text to its end.
+     * Reads manifests from a stream, up to its end.
      *
      * @throws UnusableInputException if it cannot be read, or holds no manifests
      */
@@ -286,16 +284,16 @@ public final class Snapshot {
         }
     }
 
-    /** Takes manifests that have been read already. */
+    /** Wraps manifests that are already parsed. */
     public static Snapshot of(String name, List<Document> documents) {
         return new Snapshot(name, VersionFiles.of(name, documents), false, false);
     }
 
     /**
-     * Takes what kubectl printed when it was asked for all objects of the new version but Secrets.
+     * Parses the output of {@code kubectl get} for all objects of the new version, except Secrets.
      *
-     * @param printed an object may be in several of the texts
-     * @throws UnusableInputException if one is no YAML
+     * @param printed the outputs; an object may appear in several of them
+     * @throws UnusableInputException if an output is not valid YAML
      */
     public static Snapshot ofCluster(List<String> printed) {
         Map<String, Document> documents = new LinkedHashMap<>();
@@ -311,7 +309,7 @@ public final class Snapshot {
             for (Aside aside : snapshot.asides.subList(0, Math.min(MOST_ASIDES, snapshot.asides.size()))) {
                 others.append("\n  ").append(aside.position()).append(": ").append(aside.what());
             }
-            throw new UnusableInputException(snapshot.name + ": there are no manifests in it" + others);
+            throw new UnusableInputException(snapshot.name + ": no manifests found" + others);
         }
         return snapshot;
     }
@@ -322,17 +320,17 @@ public final class Snapshot {
     }
 
     /**
-     * Both versions of what one cluster has.
+     * Both versions of one Kubernetes cluster's manifests.
      *
      * @param name the folder in the new version; empty where there is only one cluster
      */
     public record InCluster(String name, Snapshot before, Snapshot after) {}
 
     /**
-     * Two versions of a repository that has the same objects in a folder for each cluster, by these folders. What all
-     * clusters share is in each of them.
+     * Splits two versions of a repository that has one folder per Kubernetes cluster. Shared manifests are included in each
+     * cluster.
      *
-     * @throws UnusableInputException if one version is what runs in a cluster, and the other one is for several
+     * @throws UnusableInputException if the old version is a live cluster, and the new one covers several clusters
      */
     public static List<InCluster> byCluster(Snapshot before, Snapshot after) {
         if (before.files == null || after.files == null) {
@@ -358,18 +356,18 @@ public final class Snapshot {
         return clusters;
     }
 
-    /** A plan for one cluster cannot hold what others get. */
+    /** One plan covers one Kubernetes cluster. */
     static void refuseSeveral(Snapshot before, Snapshot after) {
         List<InCluster> clusters = byCluster(before, after);
         if (clusters.size() > 1) {
             throw new UnusableInputException(after.name + " has manifests of several clusters: "
                     + String.join(
                             " and ", clusters.stream().map(InCluster::name).toList())
-                    + "; Changes.byCluster compares each with itself");
+                    + "; use Changes.byCluster to compare each cluster separately");
         }
     }
 
-    /** Whether one object is in both versions, wherever. */
+    /** Whether the versions have an object in common, in any folder. */
     private static boolean isRelated(Snapshot before, Snapshot after) {
         Set<String> keys = new HashSet<>();
         before.documents.forEach(document -> keys.add(Matching.key(document)));
@@ -382,7 +380,7 @@ public final class Snapshot {
         return new Snapshot(name, content, null, revision, complete, part);
     }
 
-    /** The same, where others may be in other files. */
+    /** Marks the snapshot as a single file, next to which there may be others. */
     private Snapshot asPart() {
         return new Snapshot(name, new VersionFiles.Content(documents, asides, builds), files, revision, complete, true);
     }
@@ -392,7 +390,7 @@ public final class Snapshot {
         return part;
     }
 
-    /** As the user named it. */
+    /** The name that the user gave, such as a path. */
     public String name() {
         return name;
     }
@@ -406,27 +404,27 @@ public final class Snapshot {
         return asides;
     }
 
-    /** The folders that kustomize applies, by the names of the files that it changes on the way. */
+    /** The folder that Kustomize builds, by the name of each file that the build transforms. */
     Map<String, String> builds() {
         return revision ? Collections.emptyMap() : builds;
     }
 
-    /** Whether it is one of several clusters, whose folder says which one it is compared with. */
+    /** Whether it is one of several clusters, so that its folder determines its counterpart. */
     boolean isOneOfSeveral() {
         return files == null;
     }
 
-    /** Whether it is what runs in a cluster, as kubectl printed it. */
+    /** Whether it was read from a live cluster. */
     boolean isCluster() {
         return complete || documents.stream().anyMatch(StoredObject::isStored);
     }
 
-    /** Whether what it does not have is not in the cluster either. */
+    /** Whether an object that it lacks is also absent from the cluster. */
     boolean isComplete() {
         return complete;
     }
 
-    /** Whether it is a commit, which is never newer than the files that are there. */
+    /** Whether it is a commit, which is never newer than the working tree. */
     boolean isRevision() {
         return revision;
     }

@@ -16,9 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object as the API server has it, with defaults, a status and what others than the user wrote.
+ * An object as the API server stores it, with defaults, a status and the fields of other managers.
  *
- * @param applied the manifest that was applied last, as far as the object says it; else the object itself
+ * @param applied the last applied manifest if the object records it; otherwise the object itself
  */
 record StoredObject(Document document, MapNode applied) {
     /** Source: Kubernetes documentation, declarative management of objects, how apply calculates differences. */
@@ -48,7 +48,7 @@ record StoredObject(Document document, MapNode applied) {
         return Nodes.find(document.root(), "metadata", "annotations", LAST_APPLIED) != null;
     }
 
-    /** Whether the API server printed the object: it gives each one an id. */
+    /** Whether the object comes from the API server, which gives each object a UID. */
     static boolean isStored(Document document) {
         return !Nodes.text(document.root(), "metadata", "uid").isEmpty();
     }
@@ -60,14 +60,14 @@ record StoredObject(Document document, MapNode applied) {
     }
 
     /**
-     * The object without what neither the manifest that was applied last nor the new one says: an apply does not touch
-     * that. It has no places: nobody can open them.
+     * The object without the fields that neither the last applied manifest nor the new one sets, since an apply does not touch
+     * them. It has no source positions, because there is no file to open.
      */
     Document over(@Nullable MapNode now) {
         return new Document(named(document.root(), applied, now), "", document.namespace());
     }
 
-    // ---- what manifests name
+    // ---- the fields that manifests set
 
     private static MapNode named(MapNode stored, @Nullable Node applied, @Nullable Node now) {
         List<MapNode.Entry> kept = new ArrayList<>();
@@ -75,7 +75,7 @@ record StoredObject(Document document, MapNode applied) {
             String key = entry.key().text();
             Node old = applied instanceof MapNode map ? map.get(key) : null;
             Node fresh = now instanceof MapNode map ? map.get(key) : null;
-            // Comparisons leave the record out, and rules may ask whether there is one.
+            // Comparisons ignore this annotation, but rules may check that it exists.
             if (old != null || fresh != null || key.equals(LAST_APPLIED)) {
                 kept.add(new MapNode.Entry(entry.key(), named(key, entry.value(), old, fresh)));
             }

@@ -6,35 +6,35 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one system knows about two versions of its members. Each system has its own, in its own package. */
+/** A system's rules for {@code plan}: what a change between two versions means for its members. */
 public interface SystemRules {
-    /** The rules that its verdicts name: those that its class declares, where it says nothing else. */
+    /** The rules that its verdicts use. By default, those that its class declares. */
     default List<Rule> rules() {
         return Rule.in(getClass());
     }
 
-    /** Whether the set's pods are members of the system; then what is said of members in general is left to it. */
+    /** Whether the StatefulSet's pods are members of the system. If so, the rules for unknown systems do not apply. */
     boolean owns(Workload set);
 
-    /** Whether it says itself what an older image means for the sets that it owns. */
+    /** Whether the system reports image downgrades of its StatefulSets itself. */
     default boolean judgesImages() {
         return true;
     }
 
     /**
-     * What another number of members asks of people, for a set that the system owns.
+     * What scaling one of the system's StatefulSets requires.
      *
-     * @return null where the system does it by itself
+     * @return null if only the general scaling rules apply
      */
     @Nullable
     ScaleContract scaling(StatefulSetPair set, Versions versions);
 
-    /** What a set of another name has to say to go on with the volumes of this one; empty for nothing. */
+    /** What a StatefulSet with another name must set to reuse the volumes of this one; empty for nothing. */
     default String identity(Workload set) {
         return "";
     }
 
-    /** The option of its stack that gives each set a sync wave of Argo CD, as it is typed; empty where there is none. */
+    /** The stack option that gives each StatefulSet an Argo CD sync wave, as source code; empty if there is none. */
     default String waves() {
         return "";
     }
@@ -49,6 +49,6 @@ public interface SystemRules {
         return List.of();
     }
 
-    /** Looks for what puts data or a majority at risk. */
+    /** Reports changes that put data or the quorum at risk. */
     void check(Versions versions, Verdicts verdicts);
 }

@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Values of fields as reports show them: short, on one line, and without what has to stay secret. */
+/** Formats field values for reports: short, on one line, and without secrets. */
 final class Values {
     private static final int LONGEST = 100;
 
-    /** Cyrillic and Greek letters, and the Latin ones that nobody can tell from them. */
+    /** Cyrillic and Greek homoglyphs, followed by the Latin letters that they resemble. */
     private static final String TWINS =
             "\u0430\u0435\u043E\u0440\u0441\u0443\u0445\u0456\u0410\u0412\u0415\u041A\u041C\u041D\u041E\u0420\u0421\u0422\u0425\u03BF\u0391\u0392\u0395\u039F";
 
@@ -30,7 +30,7 @@ final class Values {
 
     private Values() {}
 
-    /** @param redactor knows the secrets of both nodes */
+    /** @param redactor masks the secrets of both nodes */
     static String change(Redactor redactor, @Nullable Node before, @Nullable Node after) {
         Node old = before == null ? null : redactor.node(before);
         Node now = after == null ? null : redactor.node(after);
@@ -41,19 +41,19 @@ final class Values {
             return change(before, after);
         }
         if (isMask(old) && isMask(now)) {
-            return "another value";
+            return "value changed";
         }
         if (isText(before) && isText(after)) {
-            // Only numbers of lines are shown.
+            // Only line counts are shown.
             return change(before, after);
         }
         boolean isSameSecret = redactor.secretsOf(before).equals(redactor.secretsOf(after));
         if (!isSameSecret && exact(old).equals(exact(now))) {
-            return "another secret in " + show(now);
+            return "secret changed in " + show(now);
         }
         boolean isInBoth = !redactor.secretsOf(before).isEmpty()
                 && !redactor.secretsOf(after).isEmpty();
-        return change(old, now) + (isInBoth && !isSameSecret ? ", with another secret" : "");
+        return change(old, now) + (isInBoth && !isSameSecret ? ", secret changed" : "");
     }
 
     private static boolean isMask(@Nullable Node node) {
@@ -82,7 +82,7 @@ final class Values {
             return after == null ? "" : "new: " + show(after);
         }
         if (after == null) {
-            return "gone: " + show(before);
+            return "removed: " + show(before);
         }
         return both(before, after);
     }
@@ -95,10 +95,10 @@ final class Values {
         int gone = missing(old, now);
         int fresh = missing(now, old);
         return old.equals(now)
-                ? "only the ends of lines differ"
+                ? "only the line endings differ"
                 : gone + fresh == 0
-                        ? "the same lines in another order"
-                        : gone + " of " + old.size() + " lines gone, " + fresh + " new";
+                        ? "the same lines in a different order"
+                        : gone + " of " + old.size() + " lines removed, " + fresh + " added";
     }
 
     private static int missing(List<String> lines, List<String> others) {
@@ -121,7 +121,7 @@ final class Values {
         return both(old, now);
     }
 
-    /** The text as people see it: without what has no width, and with the letters that others look like. */
+    /** The string as it appears: without whitespace and invisible characters, and with homoglyphs replaced. */
     private static String alike(String text) {
         StringBuilder seen = new StringBuilder();
         for (char c : Normalizer.normalize(text, Normalizer.Form.NFKC).toCharArray()) {
@@ -137,7 +137,7 @@ final class Values {
         return seen.toString();
     }
 
-    /** The value with its type, and with escapes for all but the letters of every keyboard. */
+    /** The value with its type, and with escapes for all but printable ASCII. */
     private static String exact(Node node) {
         if (!(node instanceof ScalarNode scalar)) {
             return full(node);
@@ -155,20 +155,20 @@ final class Values {
         return text.append('"').toString();
     }
 
-    /** Both texts; of long ones, the part that differs. */
+    /** Both strings; of long ones, the part that differs. */
     private static String both(String old, String now) {
         int most = Math.min(old.length(), now.length());
         int first = 0;
         while (first < most && old.charAt(first) == now.charAt(first)) {
             first++;
         }
-        // A few words before it say where it is.
+        // Keep some context before the first difference.
         int from = Math.max(old.length(), now.length()) <= LONGEST ? 0 : Math.max(0, first - LONGEST / 4);
         String cut = from == 0 ? "" : "...";
         return cut(cut + old.substring(from)) + " -> " + cut(cut + now.substring(from));
     }
 
-    /** What is more and what is less in a long list; empty where it is short enough to be shown. */
+    /** The items removed from and added to a long list; empty if the list is short enough to show. */
     private static String items(List<String> old, List<String> now) {
         int length = String.join(",", old).length() + String.join(",", now).length();
         if (Math.max(old.size(), now.size()) < 2 || length < LONGEST) {
@@ -180,14 +180,14 @@ final class Values {
         gone.removeIf(after::contains);
         List<String> fresh = new ArrayList<>(now);
         fresh.removeIf(before::contains);
-        // One flag with another value.
+        // A single flag changed its value.
         if (gone.size() == 1 && fresh.size() == 1 && key(gone.get(0)).equals(key(fresh.get(0)))) {
             return both(gone.get(0), fresh.get(0));
         }
         StringJoiner text = new StringJoiner(", ");
         gone.forEach(item -> text.add("without " + cut(item)));
         fresh.forEach(item -> text.add("with " + cut(item)));
-        return text.length() == 0 ? "the same items in another order" : text.toString();
+        return text.length() == 0 ? "the same items in a different order" : text.toString();
     }
 
     private static String key(String item) {
@@ -235,7 +235,6 @@ final class Values {
         return lines > 1 ? "(" + lines + " lines)" : text;
     }
 
-    /** Of bearable length. */
     private static String cut(String text) {
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 3) + "...";
     }

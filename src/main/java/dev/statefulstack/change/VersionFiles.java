@@ -24,12 +24,12 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What stands in the files of one version: manifests, and what is none. */
+/** The contents of one version's files: manifests, and everything that is skipped. */
 final class VersionFiles {
     private static final int MOST_PROBLEMS = 10;
 
     private static final String TEMPLATE =
-            "a template; for its effect, compare what it gives for both versions: helm template NAME CHART";
+            "a Helm template; to see its effect, compare the output for both versions: helm template NAME CHART";
 
     /** Either a manifest or something else. */
     private record Entry(
@@ -50,12 +50,12 @@ final class VersionFiles {
 
     private Kustomizations kustomizations = new Kustomizations(roots);
 
-    /** @param folder what the names of files begin with */
+    /** @param folder the prefix of all file names */
     private VersionFiles(String folder) {
         this.folder = folder;
     }
 
-    /** Takes what was read already. */
+    /** Wraps manifests that are already parsed. */
     static VersionFiles of(String folder, List<Document> documents) {
         VersionFiles files = new VersionFiles(folder);
         documents.forEach(files::add);
@@ -65,20 +65,20 @@ final class VersionFiles {
     /**
      * Reads files.
      *
-     * @param origins by the names of the files, as {@link Document} takes them
-     * @throws UnusableInputException if something that is meant to be a manifest is none
+     * @param origins by file name, in the form that {@link Document} accepts
+     * @throws UnusableInputException if an intended manifest is malformed
      */
     static VersionFiles read(String folder, List<Source> sources, Map<String, Object> origins) {
         return read(folder, sources, origins, missing -> null);
     }
 
-    /** A folder that is not below that of the version, by what to call it, and its files. */
+    /** A folder outside that of the version, with its files. */
     record Elsewhere(String folder, List<Source> sources) {}
 
     /**
-     * The same where kustomizations may name a base in another folder.
+     * Reads files, and the bases in other folders that their kustomizations refer to.
      *
-     * @param others gives a folder by its path from the version's one; null where there is no kustomization
+     * @param others loads a folder by its relative path; returns null if it has no kustomization
      */
     static VersionFiles read(
             String folder,
@@ -116,7 +116,7 @@ final class VersionFiles {
     private void read(Source source, YamlText text, Object origin) {
         for (YamlProblem problem : text.problems()) {
             boolean isTemplate = problem.kind() == YamlProblem.Kind.TEMPLATE;
-            // Kubernetes takes the last of two equal keys, and the reader has done so.
+            // Kubernetes uses the last of two duplicate keys, and so does the reader.
             if (problem.isRead()) {
                 continue;
             }
@@ -128,7 +128,7 @@ final class VersionFiles {
             }
         }
         if (kustomizations.isPatch(below(source.name()))) {
-            aside(source, new Position(source.name(), 1, 1), "a patch of kustomize", true);
+            aside(source, new Position(source.name(), 1, 1), "a Kustomize patch", true);
             return;
         }
         for (YamlDocument document : text.documents()) {
@@ -136,7 +136,7 @@ final class VersionFiles {
         }
     }
 
-    /** A List is no object, but what it holds is. */
+    /** Adds an object, or the items of a List. */
     private void add(MapNode root, Source source, Object origin) {
         String kind = Nodes.text(root, "kind");
         String version = Nodes.text(root, "apiVersion");
@@ -149,7 +149,7 @@ final class VersionFiles {
             kustomization(root, source);
         } else if (kind.isEmpty() || version.isEmpty()) {
             if (source.asked() || root.get("metadata") != null) {
-                problems.add(root.position() + ": this is not a manifest: it has no apiVersion and kind");
+                problems.add(root.position() + ": this is not a manifest: it lacks apiVersion or kind");
             } else {
                 aside(source, root.position(), "", false);
             }
@@ -159,12 +159,12 @@ final class VersionFiles {
             aside(
                     source,
                     root.position(),
-                    "a " + kind + " with generateName, which is new each time it is applied",
+                    "a " + kind + " with generateName, which creates a new object each time",
                     false);
         } else if (!source.asked() && root.get("metadata") == null && !Inventory.isBuiltIn(version)) {
             aside(source, root.position(), "", false);
         } else {
-            problems.add(root.position() + ": a " + kind + " without metadata.name; give it one");
+            problems.add(root.position() + ": a " + kind + " without metadata.name; set a name");
         }
     }
 
@@ -172,29 +172,29 @@ final class VersionFiles {
         entries.add(new Entry(below(document.root().position().file()), document.root(), document, null));
     }
 
-    /** One that only lists files says nothing that the files do not say. */
+    /** A kustomization that only lists files changes nothing, so it is not reported. */
     private void kustomization(MapNode root, Source source) {
         String file = below(source.name());
         String outside = kustomizations.outside(file);
         String place = source.name().substring(0, Math.max(0, source.name().lastIndexOf('/')));
-        String build = "for all of it, compare the output of both versions: kubectl kustomize "
+        String build = "to see its effect, compare the output for both versions: kubectl kustomize "
                 + (place.isEmpty() ? "." : place);
         List<String> changes = Kustomizations.changes(root);
         if (!outside.isEmpty()) {
             boolean isHidden = outside.indexOf(':') < 0;
-            String what = "it names " + outside + ", which is outside of " + path("")
-                    + (isHidden ? "; name a folder that holds both" : "; " + build);
+            String what = "it refers to " + outside + ", which is outside of " + path("")
+                    + (isHidden ? "; specify a folder that contains both" : "; " + build);
             add(new Aside(file, root.position(), what, text(source), isHidden));
         } else if (!changes.isEmpty()) {
             String what = String.join(", ", changes);
-            aside(source, root.position(), "kustomize changes the manifests by " + what + "; " + build, true);
+            aside(source, root.position(), "Kustomize transforms the manifests with " + what + "; " + build, true);
         }
     }
 
-    /** @param what empty for what is no manifest */
+    /** @param what empty for a file that is not a manifest */
     private void aside(Source source, Position position, String what, boolean isPart) {
-        String said = what.isEmpty() ? "no manifest" : what;
-        add(new Aside(below(source.name()), position, said, isPart ? text(source) : "", false));
+        String description = what.isEmpty() ? "not a manifest" : what;
+        add(new Aside(below(source.name()), position, description, isPart ? text(source) : "", false));
     }
 
     private static String text(Source source) {
@@ -218,7 +218,7 @@ final class VersionFiles {
         return below.startsWith("/") ? below.substring(1) : below;
     }
 
-    /** What the user calls a folder below that of the version. */
+    /** The path of a subfolder as the user would type it. */
     String path(String below) {
         boolean isWhole = folder.isEmpty() || folder.endsWith(":") || folder.endsWith("/");
         return below.isEmpty() ? (folder.isEmpty() ? "." : folder) : isWhole ? folder + below : folder + "/" + below;
@@ -248,20 +248,20 @@ final class VersionFiles {
     }
 
     /**
-     * What one cluster has in each version.
+     * One Kubernetes cluster's manifests in each version.
      *
-     * @param folders where it stands, below those of the versions; none where there is only one cluster
+     * @param folders its folders, relative to those of the versions; empty if there is only one cluster
      */
     record Part(List<String> folders, List<Content> versions) {}
 
     /**
      * What is compared, and what is not.
      *
-     * @param builds the folders that kustomize applies, by the names of the files that it changes
+     * @param builds the folder that Kustomize builds, by the name of each file that the build transforms
      */
     record Content(List<Document> documents, List<Aside> asides, Map<String, String> builds) {}
 
-    /** The clusters that versions of one repository are for. */
+    /** Splits the versions of a repository by Kubernetes cluster. */
     static List<Part> parts(List<VersionFiles> versions) {
         Clusters<Entry> clusters = new Clusters<>(Entry::file, Entry::root);
         versions.forEach(version -> clusters.add(version.entries, version.kustomizations));
@@ -276,7 +276,7 @@ final class VersionFiles {
         return parts;
     }
 
-    /** Of all clusters together. */
+    /** The contents for all clusters together. */
     Content all() {
         return content(entries, List.of());
     }
@@ -301,7 +301,7 @@ final class VersionFiles {
         return new Content(documents, List.copyOf(asides), builds);
     }
 
-    /** Each system often brings the namespace that it shares with others. */
+    /** Whether it repeats an identical Namespace of another file, as the folders of several systems often do. */
     private static boolean isKnown(Entry entry, Document document, Map<String, Entry> namespaces) {
         if (!document.kind().equals("Namespace")) {
             return false;

@@ -45,17 +45,17 @@ public final class Versions {
         return after;
     }
 
-    /** Every object of either version, in the order of the new one; then those that are gone. */
+    /** Every object of either version, in the order of the new one, followed by the removed objects. */
     public List<Pair> pairs() {
         return pairs;
     }
 
-    /** Of the cluster that the new version is applied to. */
+    /** The version of the Kubernetes cluster that the new manifests are applied to. */
     public KubernetesVersion kubernetes() {
         return kubernetes;
     }
 
-    /** The StatefulSets that are in both versions, by name: what is told once is told of the first. */
+    /** The StatefulSets that are in both versions, sorted by name: a verdict about several is attached to the first. */
     public List<StatefulSetPair> sets() {
         return sets;
     }

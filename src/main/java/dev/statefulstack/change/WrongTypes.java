@@ -14,27 +14,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects with values of another type than their field has, such as a number in quotes. The API server refuses them: a new
- * version of such an object changes nothing, and an old one was never applied. Everybody else sees versions without them,
- * because a value of another type reads as absent, and what follows from that is wrong.
+ * Objects with a value of the wrong type, such as a quoted number. The API server rejects them: a new version of such an
+ * object changes nothing, and an old one was never applied. All other rules get corrected versions, because a value of the
+ * wrong type reads as absent, which would lead to wrong verdicts.
  */
 final class WrongTypes {
     private static final Rule OLD = Rule.info(
             "old-version-refused",
-            "the API server refuses the old version of the object, so the cluster must have another one",
+            "the API server rejects the old version of the object, so the cluster must have a different one",
             "Kubernetes API reference");
 
     private final List<Document> before;
     private final List<Document> after;
     private final Verdicts own = new Verdicts();
 
-    /** What stands in a version for a document of it. */
+    /** The substitute for each document with wrong types. */
     private final IdentityHashMap<Document, Document> inPlaceOf = new IdentityHashMap<>();
 
-    /** New objects that will not be there, though others may name them. */
+    /** New objects that will not be created, although others may refer to them. */
     private final Set<Document> refused = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** What something fills in before the manifests are applied. */
+    /** Variables that a tool substitutes before the manifests are applied. */
     private final List<Aside> variables = new ArrayList<>();
 
     /** Objects that can be applied for the first time. */
@@ -42,7 +42,7 @@ final class WrongTypes {
 
     WrongTypes(List<Document> before, List<Document> after, KubernetesVersion version) {
         for (Pair pair : Matching.of(before, after)) {
-            // What the server has printed, it has taken.
+            // An object that comes from the API server was accepted by it.
             List<Misfit> inOld = pair.before() == null || StoredObject.isStored(pair.before())
                     ? List.of()
                     : FieldTypes.refused(pair.before());
@@ -67,7 +67,7 @@ final class WrongTypes {
         Document was = old == null ? null : FieldTypes.asMeant(old, inOld);
         Document is = now == null ? null : FieldTypes.asMeant(now, inNew);
         List<Misfit> wrong = new ArrayList<>(inNew);
-        // What has worked so far is filled in before the server sees it.
+        // A variable that has worked so far is substituted before the API server sees it.
         wrong.removeIf(misfit -> misfit.isVariable() && (old == null || isIn(inOld, misfit)));
         for (Misfit misfit : inNew) {
             if (!wrong.contains(misfit)) {
@@ -107,7 +107,7 @@ final class WrongTypes {
                     "in the old version, " + what(first),
                     first.isVariable()
                             ? first.fix()
-                            : "see what the new version changes in the cluster: plan --live FOLDER");
+                            : "compare the new version with the cluster: plan --live FOLDER");
             mended.add(now);
             was = isClear(inOld) ? was : now;
         }
@@ -130,7 +130,7 @@ final class WrongTypes {
         return old != null && Comparison.of(old, now).found().isEmpty();
     }
 
-    /** Whether it is known what each value was meant to be. */
+    /** Whether the intended value of each field is known. */
     private static boolean isClear(List<Misfit> misfits) {
         return misfits.stream().allMatch(misfit -> misfit.meant() != null);
     }
@@ -143,12 +143,12 @@ final class WrongTypes {
         return variables;
     }
 
-    /** The old version, as it was meant. */
+    /** The old version, with its types corrected. */
     List<Document> before() {
         return before;
     }
 
-    /** The new version as it will be in the cluster: what is refused stays as it was. */
+    /** The new version as it will be in the cluster: rejected objects keep their old state. */
     List<Document> after() {
         return after;
     }
@@ -158,7 +158,7 @@ final class WrongTypes {
         return mended.contains(document);
     }
 
-    /** These verdicts with those about types, and without what else was said of new objects that will not be there. */
+    /** Adds the verdicts about types, and drops other verdicts about new objects that will not be created. */
     List<Verdict> over(List<Verdict> verdicts) {
         List<Verdict> all = new ArrayList<>(own.all());
         for (Verdict verdict : verdicts) {

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Servers that know of no others until somebody tells them: each new pod of them is a store of its own.
+ * Servers that run standalone unless clustering is configured: each additional pod is a separate data store.
  *
- * @param joined finds a word that tells them
- * @param instead of more pods, in a sentence
+ * @param joined matches a setting that configures clustering
+ * @param instead what to do instead of adding pods, in a sentence
  */
 record Alone(Pattern joined, String instead) {
     static final Rule RULE = Rule.error(
             "members-apart",
-            "each new pod begins with an empty store of its own, and a Service sends clients to any of them",
+            "each new pod starts as a separate, empty data store, and a Service routes clients to any of them",
             "the system's documentation");
 
-    /** Only where one pod becomes several: who runs several knows what they are to each other. */
+    /** Only scaling up from one pod counts: users who already run several know that they are independent. */
     boolean isMultiplied(StatefulSetPair set, List<Document> manifests) {
         return set.before().replicas() == 1
                 && set.after().replicas() > 1

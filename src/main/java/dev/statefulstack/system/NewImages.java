@@ -23,19 +23,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a new image makes of what was there for the old one, whatever the system: another server gets the volumes, or a new
- * version does not take the old settings. The second is what the lint says of the new manifests and not of the old ones.
+ * Checks a new image against the existing volumes and settings, for all systems: a different server gets the volumes, or a new
+ * version rejects the old settings. The latter are the lint findings that the new manifests have and the old ones do not.
  */
 public final class NewImages implements SystemRules {
     private static final Rule OTHER_SERVER = Rule.error(
             "members-other-server",
-            "the new server finds the files of another one, and most servers read only their own",
+            "the new server finds the data files of a different product, and most servers read only their own format",
             "the systems' documentation");
 
     private static final Rule OLD_SETTINGS = Rule.error(
             "members-old-settings",
-            "the new version does not take what the old one took",
-            "the rule of the lint that is named");
+            "the new version does not support settings that the old one accepted",
+            "the lint rule that the verdict names");
 
     private final List<SystemSpec> systems;
 
@@ -95,9 +95,9 @@ public final class NewImages implements SystemRules {
                     OTHER_SERVER,
                     set.pair().spot("spec", "template"),
                     was.name() + " -> " + is.name() + ", with the same volumes",
-                    "make a new set for " + is.name()
-                            + ", and copy the data; keep this one until that works. Go on only if the" + " makers of "
-                            + is.name() + " say that it takes over these files");
+                    "create a new StatefulSet for " + is.name()
+                            + " and migrate the data; keep this one until that works. Continue only if the "
+                            + is.name() + " documentation says that it can read these files");
         }
     }
 
@@ -107,7 +107,7 @@ public final class NewImages implements SystemRules {
             known.add(finding.id());
         }
         for (Finding finding : findings(system, set.after(), versions.after())) {
-            // Whether the image itself is old or new, the system says.
+            // The system's own rules report outdated images.
             if (finding.severity() != Severity.INFO
                     && known.add(finding.id())
                     && !finding.id().startsWith("image-")) {
@@ -121,7 +121,7 @@ public final class NewImages implements SystemRules {
         }
     }
 
-    /** What the rules of its system say of a set. */
+    /** The findings of the system's lint rules for a StatefulSet. */
     private static List<Finding> findings(SystemSpec system, Workload set, Documents all) {
         Report report = new Report();
         Check check = system.check();

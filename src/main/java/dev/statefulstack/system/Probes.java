@@ -5,7 +5,7 @@ import dev.statefulstack.manifest.Server;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** What probes of a server ask, for rules about questions that are wrong in their place. */
+/** Builds lint rules for probes that use an unsuitable endpoint or command. */
 public final class Probes {
     public static final String READINESS = "readinessProbe";
     public static final String LIVENESS = "livenessProbe";
@@ -13,12 +13,12 @@ public final class Probes {
 
     private Probes() {}
 
-    /** A rule for a probe of a set with several members that asks such a question. */
+    /** A rule for a StatefulSet with several members whose probe matches the pattern. */
     public static SystemRule wrong(Rule rule, String probe, String question, String what, String fix) {
         return wrong(rule, server -> server.replicas() > 1, probe, question, what, fix);
     }
 
-    /** The same for some servers only. */
+    /** A rule for the selected servers whose probe matches the pattern. */
     public static SystemRule wrong(
             Rule rule, Predicate<Server> servers, String probe, String question, String what, String fix) {
         Pattern words = Pattern.compile(question, Pattern.DOTALL);
@@ -26,7 +26,7 @@ public final class Probes {
                 rule, server -> servers.test(server) && asks(server, probe, words) ? probe : "", what, fix);
     }
 
-    /** A rule for servers that become ready only together, while Kubernetes starts the next one when the first is ready. */
+    /** A rule for servers that become ready only together, which deadlocks with {@code OrderedReady}. */
     public static SystemRule inOrder(Rule rule, Predicate<Server> servers, String question) {
         Pattern words = Pattern.compile(question, Pattern.DOTALL);
         return new SystemRule(
@@ -34,8 +34,8 @@ public final class Probes {
                 server -> server.replicas() < 2 || server.set().isParallel() || !servers.test(server)
                         ? ""
                         : asks(server, READINESS, words) ? READINESS : asks(server, STARTUP, words) ? STARTUP : "",
-                "pods start one after the other, and the probe waits for a leader that several of them elect",
-                "set podManagementPolicy: Parallel, which is possible for a new set only");
+                "pods start one at a time, but the probe waits for a leader, whose election needs several pods",
+                "set podManagementPolicy: Parallel; the field is immutable, so this needs a new StatefulSet");
     }
 
     public static boolean asks(Server server, String probe, Pattern words) {

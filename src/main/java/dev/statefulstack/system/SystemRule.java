@@ -5,10 +5,10 @@ import dev.statefulstack.manifest.Server;
 import java.util.function.Function;
 
 /**
- * Something that can be wrong with a server of one system.
+ * A lint rule for a single server of one system.
  *
- * @param place the part of the container that is wrong, such as {@code env ZOO_SERVERS}; empty where nothing is
- * @param what is wrong with it
+ * @param place the faulty part of the container, such as {@code env ZOO_SERVERS}; empty if the server passes
+ * @param what the problem
  * @param fix what to write instead
  */
 public record SystemRule(Rule rule, Function<Server, String> place, String what, String fix) {

@@ -1,4 +1,7 @@
-/** What a system is described by, for its stack, the lint and {@code plan} alike. */
+/**
+ * The types that describe a stateful system for its stack, {@code lint}, {@code plan} and {@code doctor}. The package
+ * {@code catalog} lists the systems.
+ */
 @NullMarked
 package dev.statefulstack.system;
 
