@@ -163,7 +163,7 @@ public class PlanCommandTest {
             assertThat(out()).endsWith("1 rolls 3 pods\n");
             System.setIn(new ByteArrayInputStream(new byte[0]));
             assertThat(plan(ROWS + "template-image/old.yaml", "-")).isEqualTo(2);
-            assertThat(err()).isEqualTo("plan: standard input: there are no manifests in it\n");
+            assertThat(err()).isEqualTo("plan: standard input: no manifests found\n");
         } finally {
             System.setIn(before);
         }
@@ -176,7 +176,7 @@ public class PlanCommandTest {
                 "nowhere | golden/kafka/bare.approved.yaml | there is no file or folder 'nowhere'",
                 "no-such-revision:golden | golden/kafka/bare.approved.yaml | no-such-revision:golden: git cannot read it",
                 "golden/kafka/bare.approved.yaml | README.md | README.md:",
-                "golden/kafka/bare.approved.yaml | src/main/java | src/main/java: there are no manifests in it",
+                "golden/kafka/bare.approved.yaml | src/main/java | src/main/java: no manifests found",
                 "golden/kafka/bare.approved.yaml | golden/cassandra/bare.approved.yaml | no object is in both versions"
             })
     void whatCannotBeComparedEndsWithTwo(String old, String now, String message) {
@@ -400,7 +400,7 @@ public class PlanCommandTest {
         git("commit", "-q", "-a", "-m", "new");
         git("switch", "-q", "--orphan", "shallow");
         git("commit", "-q", "--allow-empty", "-m", "cut");
-        assertThat(planAgainst("main")).contains("does not reach back", "git fetch --unshallow");
+        assertThat(planAgainst("main")).contains("is too shallow", "git fetch --unshallow");
     }
 
     private String planAgainst(String revision) throws Exception {

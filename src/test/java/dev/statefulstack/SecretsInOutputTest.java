@@ -203,11 +203,11 @@ class SecretsInOutputTest {
         String rotated = block(manifests(url, new Random(2), ""));
 
         assertThat(run("plan", write("a.yaml", old), write("b.yaml", rotated)))
-                .contains("env[URL].value: another secret in postgres://app:***@db/app");
+                .contains("env[URL].value: secret changed in postgres://app:***@db/app");
         assertThat(run("plan", write("a.yaml", old), write("b.yaml", old.replace("@db/", "@other/"))))
                 .contains("postgres://app:***@db/app -> postgres://app:***@other/app\n");
         assertThat(run("plan", write("a.yaml", old), write("b.yaml", rotated.replace("@db/", "@other/"))))
-                .contains("@other/app, with another secret");
+                .contains("@other/app, secret changed");
     }
 
     @Test

@@ -304,7 +304,7 @@ class ChangePropertyTest {
      * writing 1 changes nothing; leaving a written 1 out removes it. Without a namespace, the objects may be anywhere.
      */
     private static boolean leavesOut(Verdict verdict) {
-        return verdict.what().startsWith("gone: ") || verdict.rule().id().equals("namespace-removed");
+        return verdict.what().startsWith("removed: ") || verdict.rule().id().equals("namespace-removed");
     }
 
     @Property(tries = 300)

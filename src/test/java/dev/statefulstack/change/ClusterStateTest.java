@@ -65,7 +65,7 @@ class ClusterStateTest {
                 .contains("""
                           edited  edited-in-cluster  (db.yaml:1)
                             spec.replicas: 3 -> 5; the manifests overwrite it
-                            spec.template.spec.containers[db].env[DEBUG]: new: {name: DEBUG, value: 1}; the manifests say nothing about it
+                            spec.template.spec.containers[db].env[DEBUG]: new: {name: DEBUG, value: 1}; the manifests do not set it
                         """)
                 .contains("spec.replicas  (db.yaml:8)\n    5 -> 3; db-4, db-3 stop")
                 .endsWith("1 at risk, 1 edited\n");
@@ -104,7 +104,7 @@ class ClusterStateTest {
     void whatManifestsNoLongerSayIsRemovedOnlyIfItWasApplied() {
         String without = MANIFEST.replace(", {name: B, value: \"2\"}", "");
         assertThat(plan(applied(STORED), without).text())
-                .contains("    containers[db].env[B]: gone: {name: B, value: 2}\n")
+                .contains("    containers[db].env[B]: removed: {name: B, value: 2}\n")
                 .doesNotContain("env[DEBUG]: gone");
         assertThat(plan(STORED, without).text())
                 .as("nobody knows what was applied")
@@ -204,7 +204,7 @@ class ClusterStateTest {
         String applied = budget.replace(
                 "  uid: 3d\n",
                 "  uid: 3d\n  annotations: {kubectl.kubernetes.io/last-applied-configuration: '" + record + "'}\n");
-        assertThat(plan(applied, now).text()).doesNotContain("pdb-made-by-helm").contains("gone: 51%");
+        assertThat(plan(applied, now).text()).doesNotContain("pdb-made-by-helm").contains("removed: 51%");
     }
 
     /** With one file for each stack, all others are healthy. */

@@ -98,6 +98,6 @@ class GitTest {
     void aRevisionThatBeginsWithADashIsRefused() {
         assertThatThrownBy(() -> Snapshot.ofRevision(repository, "--output=x:deploy"))
                 .isInstanceOf(UnusableInputException.class)
-                .hasMessageContaining("no revision begins with a dash");
+                .hasMessageContaining("cannot start with a dash");
     }
 }

@@ -153,7 +153,7 @@ class RepositoryTest {
         }
         assertThat(plan(0))
                 .contains("== new/overlays/eu\n", "== new/overlays/us\n", "kubectl apply -k new/overlays/us")
-                .contains("new/overlays/eu/kustomization.yaml:1: kustomize changes the manifests by patches")
+                .contains("new/overlays/eu/kustomization.yaml:1: Kustomize transforms the manifests with patches")
                 .contains("1 rolls 3 pods\n");
         // The base is read with a single overlay too.
         assertThat(Changes.between(folder.resolve("old/overlays/eu"), folder.resolve("new/overlays/eu"))
@@ -180,12 +180,12 @@ class RepositoryTest {
         assertThat(plan(0)).endsWith("""
 
                 Not compared:
-                  new/Chart.yaml:1: no manifest
-                  new/dashboard.json:1: no manifest
-                  new/job.yaml:1: a Job with generateName, which is new each time it is applied
-                  new/list.yaml:1: no manifest
-                  new/tsconfig.json:1: no manifest
-                  new/values.yaml:1: no manifest
+                  new/Chart.yaml:1: not a manifest
+                  new/dashboard.json:1: not a manifest
+                  new/job.yaml:1: a Job with generateName, which creates a new object each time
+                  new/list.yaml:1: not a manifest
+                  new/tsconfig.json:1: not a manifest
+                  new/values.yaml:1: not a manifest
 
                 1 rolls 3 pods
                 """);

@@ -159,7 +159,7 @@ class OwnObjectsTest {
             apiVersion: v1 / kind: List / items: [{apiVersion: v1, kind: A, metadata: {}, kind: B, metadata: {name: b}}]  | begin each item
             apiVersion: v1 / kind: List / items: [$A, [$B]]                                                               | this item is not a manifest
             --- / $A / --- / apiVersion: v1 / kind: List / items: $B                                                      | is not a list
-            --- / $A / --- / apiVersion: kustomize.config.k8s.io/v1beta1 / kind: Kustomization                            | a file for Kustomize
+            --- / $A / --- / apiVersion: kustomize.config.k8s.io/v1beta1 / kind: Kustomization                            | a Kustomize file
             --- / $A / --- / [$B]                                                                                         | .with(yaml):4
             --- / $A / --- / $A                                                                                           | appears twice
             """)
