@@ -9,13 +9,13 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Volumes that are smaller than somebody wanted. */
+/** PVCs that are smaller than requested. */
 final class ClaimReasons {
     private static final String FAILURES = "VolumeResizeFailed|FileSystemResizeFailed";
     private static final String EXTERNAL = "ExternalExpanding";
     private static final String PROBLEMS = FAILURES + "|" + EXTERNAL;
 
-    /** What a driver's program says. Source: kubernetes-csi/external-resizer pkg/util/events.go. */
+    /** Event reasons of the CSI resizer. Source: kubernetes-csi/external-resizer pkg/util/events.go. */
     private static final String BEGUN = "Resizing|VolumeResize.*|FileSystemResize.*|NodeExpansionRequired";
 
     private ClaimReasons() {}
@@ -34,7 +34,7 @@ final class ClaimReasons {
         return reasons;
     }
 
-    /** @param template the name that the set has for it */
+    /** @param template the name of the volumeClaimTemplate */
     private static void grown(Members members, Document claim, String template, Pod pod, List<Reason> reasons) {
         String has = Nodes.text(claim.root(), "status", "capacity", "storage");
         String asked = Nodes.text(claim.root(), "spec", "resources", "requests", "storage");
@@ -45,13 +45,13 @@ final class ClaimReasons {
             }
         }
         if (isLess(has, asked)) {
-            reasons.add(small(members, claim, pod, "its claim " + template + " has " + has + ", not " + asked));
+            reasons.add(small(members, claim, pod, "its PVC " + template + " has " + has + ", not the requested " + asked));
         } else if (isLess(asked, wanted)) {
             reasons.add(Members.reason(
                     Kind.BESIDES,
                     pod,
-                    "its claim " + template + " asks for " + asked + ", and the set for " + wanted,
-                    "Kubernetes uses the set's size only for new claims",
+                    "its PVC " + template + " requests " + asked + ", but the volumeClaimTemplate requests " + wanted,
+                    "Kubernetes applies volumeClaimTemplates only to new PVCs",
                     "patch",
                     "pvc",
                     claim.name(),
@@ -69,14 +69,14 @@ final class ClaimReasons {
             return Members.reason(
                     Kind.BESIDES,
                     pod,
-                    what + ": the disk has grown, and its file system has not",
-                    "some drivers do it within minutes, others when the pod starts anew: then restart one such pod after the"
-                            + " other",
+                    what + ": the volume is expanded, but its file system is not",
+                    "some CSI drivers resize it within minutes, others only when the pod restarts. In that case, restart these"
+                            + " pods one at a time",
                     "delete",
                     "pod",
                     pod.name());
         }
-        // Kubernetes says "external" of each volume that a driver enlarges; then the driver's program speaks.
+        // Kubernetes emits ExternalExpanding for every CSI volume; the CSI resizer's own events should follow.
         if (!hasFailed
                 && conditions.isEmpty()
                 && !storageClass.isEmpty()
@@ -85,8 +85,8 @@ final class ClaimReasons {
             return Members.reason(
                     Kind.BESIDES,
                     pod,
-                    what + ": no program enlarges volumes of the class " + storageClass,
-                    "the class's driver lacks its container csi-resizer, or cannot do it. A restart of the pod does not help",
+                    what + ": no controller expands volumes of the StorageClass " + storageClass,
+                    "its CSI driver has no csi-resizer container, or does not support expansion. Restarting the pod does not help",
                     "get",
                     "storageclass",
                     storageClass,

@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that answer for the names of all pods. Some clusters have them outside of pods, where nobody can look.
+ * The cluster DNS servers. Some clusters run them outside of pods, where kubectl cannot see them.
  *
- * <p>Source: kubernetes/kubernetes cluster/addons/dns: whatever the program, its pods have this label.
+ * <p>Source: kubernetes/kubernetes cluster/addons/dns: the pods of both CoreDNS and kube-dns have this label.
  */
 final class ClusterDns {
     static final String NAMESPACE = "kube-system";
@@ -26,7 +26,7 @@ final class ClusterDns {
                 .toList();
     }
 
-    /** Null where a server is ready, or none can be seen. */
+    /** Null if a server is ready, or none is visible. */
     static @Nullable Reason problem(Live live) {
         List<Pod> servers = servers(live);
         if (servers.isEmpty() || servers.stream().anyMatch(Pod::isReady)) {
@@ -36,8 +36,8 @@ final class ClusterDns {
         return new Reason(
                 Kind.CAUSE,
                 "",
-                "no server of the cluster's DNS is ready: pod " + first.pod() + ": " + first.what(),
-                "members cannot find each other by name",
+                "no cluster DNS pod is ready: pod " + first.pod() + ": " + first.what(),
+                "members cannot resolve each other's names",
                 first.next());
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Which members have the data. Advice that destroys data is printed through this class alone. */
 final class Copies {
-    /** PVCs that were created within this many seconds belong to one first start. */
+    /** PVCs that were created within this many seconds belong to the same bootstrap. */
     private static final int SAME_START = 600;
 
     private final Members members;
@@ -37,7 +37,7 @@ final class Copies {
                 .toList();
     }
 
-    /** A member knows itself best; an answer is newer than a log line; in doubt, it has data. */
+    /** A member's report about itself beats a peer's, a command's output beats a log line, and in a tie the member has data. */
     private static int weight(Observation state) {
         return (state.pod().equals(state.witness()) ? 4 : 0)
                 + (state.line().isEmpty() ? 2 : 0)
@@ -59,7 +59,7 @@ final class Copies {
         return pods(pod -> !isEmpty(pod) && created(pod) > 0 && created(pod) + SAME_START < firstEmpty);
     }
 
-    /** The members with data where at least half are empty, the one with the newest first; otherwise none. */
+    /** If at least half of the members are empty: the members with data, the most up-to-date first. Otherwise none. */
     List<Pod> survivors() {
         return survivors;
     }
@@ -85,7 +85,7 @@ final class Copies {
         return is(pod, Fact.Kind.HAS_DATA);
     }
 
-    /** What the system says about the member's data; may be empty. */
+    /** The system's description of the member's data; may be empty. */
     String note(Pod pod) {
         Observation state = states.get(pod.name());
         return state == null ? "" : state.fact().what();

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is wrong with a set.
+ * What is wrong with a StatefulSet.
  *
- * @param reasons the cause first; none for a healthy set
+ * @param reasons the root cause first; empty for a healthy StatefulSet
  */
 record Diagnosis(Members members, List<Reason> reasons) {
-    /** Those first that explain most, and the healthy ones last. */
+    /** Root causes first, healthy StatefulSets last. */
     static final Comparator<Diagnosis> ORDER = Comparator.comparing(Diagnosis::isHealthy)
             .thenComparing(each ->
                     each.isHealthy() ? Kind.BESIDES : each.reasons.get(0).kind());
 
-    /** Names of pods in one line. */
+    /** The maximum number of pod names in one line. */
     private static final int MOST_PODS = 5;
 
     Diagnosis {
@@ -32,7 +32,7 @@ record Diagnosis(Members members, List<Reason> reasons) {
         return reasons.isEmpty();
     }
 
-    /** Adds the worst set of the same system as the cause, if that explains more than what is known here. */
+    /** Adds the worst StatefulSet of the same system as the root cause, if the problems here can follow from it. */
     Diagnosis after(Diagnosis worst) {
         if (isHealthy()
                 || worst.isHealthy()
@@ -44,14 +44,14 @@ record Diagnosis(Members members, List<Reason> reasons) {
         List<Reason> all = new ArrayList<>(List.of(new Reason(
                 cause.kind(),
                 "",
-                "the " + worst.members.set().document() + " of the same system does not work",
+                "the " + worst.members.set().document() + " of the same system is unhealthy",
                 "",
                 cause.next())));
         all.addAll(reasons);
         return new Diagnosis(members, all);
     }
 
-    /** What the sets of one system share; empty if the set has no instance label. */
+    /** Identifies the system that the StatefulSet belongs to; empty if it has no instance label. */
     String instance() {
         Workload set = members.set();
         String instance = Nodes.text(set.document().root(), "metadata", "labels", "app.kubernetes.io/instance");
@@ -81,14 +81,14 @@ record Diagnosis(Members members, List<Reason> reasons) {
         }
         text.append("  cause: ").append(first).append('\n');
         text.append(cause.why().isEmpty() ? "" : "  why:   " + cause.why() + "\n");
-        list("most likely because of it", consequences, text);
-        list("also wrong", besides, text);
+        list("likely consequences", consequences, text);
+        list("other problems", besides, text);
         text.append(cause.next().isEmpty() ? "" : "  next:  " + cause.next() + "\n");
         text.append(cause.recover().isEmpty() ? "" : "  recover: " + cause.recover());
         return text.toString();
     }
 
-    /** They would distract from a cause, so only a healthy StatefulSet gets them. */
+    /** Notes would distract from a cause, so only a healthy StatefulSet gets them. */
     private String notes() {
         StringBuilder text = new StringBuilder();
         for (Diagnostics system : members.systems()) {
@@ -105,7 +105,7 @@ record Diagnosis(Members members, List<Reason> reasons) {
         }
     }
 
-    /** The same of several pods is one line. */
+    /** Groups identical reasons of several pods into one line. */
     static Map<String, List<Reason>> lines(List<Reason> reasons) {
         Map<String, List<Reason>> lines = new LinkedHashMap<>();
         for (Reason reason : reasons) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code df} says of one file system, in KiB. */
+/** The size and free space of one file system according to {@code df}, in KiB. */
 record DiskSpace(long size, long free) {
     /** Servers fail earlier than at zero: PostgreSQL and etcd allocate log segments of 16 and 64 MB at once. */
     private static final long LEAST_FREE = 64 * 1024;
@@ -16,7 +16,7 @@ record DiskSpace(long size, long free) {
     private static final Pattern LINE =
             Pattern.compile("(?m)\\s(\\d{1,15})\\s+\\d+\\s+(-?\\d{1,15})\\s+\\d+%\\s+(/.*)$");
 
-    /** The POSIX format, which BusyBox has too. */
+    /** Requests the POSIX format, which BusyBox supports too. */
     static Health question(String container, List<Mount> mounts) {
         List<String> program = new ArrayList<>(List.of("df", "-Pk"));
         mounts.forEach(mount -> program.add(mount.path()));

@@ -2,6 +2,7 @@ package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Diagnostics;
 import dev.statefulstack.change.Ending;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.doctor.Reason.Kind;
@@ -16,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why StatefulSets do not work now, from what {@code kubectl get -o yaml} printed. */
+/** Diagnoses unhealthy StatefulSets from the output of {@code kubectl get -o yaml}. */
 public final class Doctor {
-    /** Where the servers of the cluster's DNS are. */
+    /** The namespace of the cluster DNS pods. */
     public static final String DNS_NAMESPACE = ClusterDns.NAMESPACE;
 
     public static final String DNS_LABEL = ClusterDns.LABEL;
 
-    /** Among what could not be read, where nobody looked for it. */
+    /** Listed among the unreadable resources if the caller did not look for the DNS pods. */
     public static final String DNS = "the cluster's DNS";
 
     private final Live live;
@@ -31,12 +32,12 @@ public final class Doctor {
     private final List<Members> sets = new ArrayList<>();
 
     /**
-     * Looks at what runs now.
+     * Takes a snapshot of live objects.
      *
-     * @param objects with their status: sets, pods, Services, endpoints, claims, budgets and events, and those of the cluster's
-     *     DNS
-     * @param unseen what could not be read, in the words of kubectl: {@code services}
-     * @param systems that are known
+     * @param objects with their status: StatefulSets, pods, Services, EndpointSlices, PVCs, PodDisruptionBudgets, events, and the
+     *     cluster DNS pods
+     * @param unseen the resources that could not be read, as kubectl names them: {@code services}
+     * @param systems the diagnostics of all known systems
      */
     public Doctor(List<Document> objects, List<String> unseen, List<Diagnostics> systems) {
         this(objects, unseen, systems, "");
@@ -57,7 +58,7 @@ public final class Doctor {
         return !sets.isEmpty() || !orphans().isEmpty();
     }
 
-    /** Whether the objects come from a cluster, which gives each a status. */
+    /** Whether the objects have a status, which means that they come from a cluster. */
     public boolean knowsState() {
         return sets.isEmpty()
                 || sets.stream()
@@ -69,14 +70,14 @@ public final class Doctor {
         return sets.stream().flatMap(members -> Log.of(members).stream()).toList();
     }
 
-    /** What to ask the pods that run. */
+    /** The diagnostic commands to run in the running pods. */
     public List<Question> questions() {
         List<Question> questions = new ArrayList<>();
         sets.forEach(members -> questions.addAll(new Questions(members).all()));
         return questions;
     }
 
-    /** A report on each set: the cause first, then what most likely follows from it, then a command. */
+    /** Reports on each StatefulSet: the root cause, its likely consequences, and the next command. */
     public Report report(List<Log.Text> logs, List<Answer> answers) {
         List<Diagnosis> alone = new ArrayList<>();
         Map<Document, List<Answer>> answersBySet = new HashMap<>();
@@ -102,11 +103,11 @@ public final class Doctor {
         all.forEach(diagnosis -> text.append(diagnosis.text()));
         List<Pod> orphans = live.sees("StatefulSet") ? orphans() : List.of();
         for (Pod orphan : orphans) {
-            text.append("pod ").append(Reason.line(orphan.name())).append(": its StatefulSet is not there\n");
-            text.append("  why:   nothing replaces the pod when it is lost; apply the manifests again\n");
+            text.append("pod ").append(Reason.line(orphan.name())).append(": its StatefulSet does not exist\n");
+            text.append("  why:   no controller recreates the pod if it is lost; apply the manifests again\n");
         }
         if (!isHealthy && live.hasRead(DNS) && ClusterDns.servers(live).isEmpty()) {
-            text.append("not seen: the cluster's DNS: no pod in " + DNS_NAMESPACE + " that may be read has the label "
+            text.append("not seen: the cluster's DNS: no readable pod in " + DNS_NAMESPACE + " has the label "
                     + DNS_LABEL + "\n");
         }
         text.append(unanswered(answers));
@@ -117,7 +118,7 @@ public final class Doctor {
         if (answers.isEmpty()) {
             return "";
         }
-        StringBuilder text = new StringBuilder("asked: " + answers.size() + " questions in running pods; answers: "
+        StringBuilder text = new StringBuilder("asked: " + Counts.of(answers.size(), "command") + " in running pods; answers: "
                 + answers.stream().filter(Answer::isGiven).count() + "\n");
         List<Reason> missing = new ArrayList<>();
         List<Reason> unmeasured = new ArrayList<>();
@@ -138,13 +139,13 @@ public final class Doctor {
     }
 
     /**
-     * What to print.
+     * The text to print.
      *
-     * @param isHealthy whether nothing was found
+     * @param isHealthy whether no problem was found
      */
     public record Report(String text, boolean isHealthy) {}
 
-    /** Pods of sets that somebody deleted without them. */
+    /** Pods whose StatefulSet was deleted with {@code --cascade=orphan}. */
     private List<Pod> orphans() {
         return live.pods().stream()
                 .filter(pod -> {
@@ -164,7 +165,7 @@ public final class Doctor {
         if (dns != null) {
             reasons.add(dns);
         }
-        // Among reasons of one kind, the first explains most.
+        // Among reasons of one kind, the first is the likeliest root cause.
         reasons.addAll(SpaceReasons.of(members, evidence));
         reasons.addAll(LossReasons.of(members, evidence));
         reasons.addAll(NameReasons.of(members));
@@ -175,7 +176,7 @@ public final class Doctor {
         reasons.addAll(ServerReasons.of(members, evidence));
         if (reasons.isEmpty() && !members.isWhole()) {
             reasons.add(
-                    members.reason(Kind.WAITS, "nothing that could be read says why", "", "get", "pods", "-o", "wide"));
+                    members.reason(Kind.WAITS, "unknown: the readable objects and logs show no cause", "", "get", "pods", "-o", "wide"));
         }
         return reasons;
     }

@@ -3,7 +3,7 @@ package dev.statefulstack.doctor;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 
-/** A pod as a Service knows it. */
+/** One entry of an EndpointSlice. */
 record Endpoint(MapNode node) {
     String podName() {
         return Nodes.text(node, "targetRef", "name");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the bootstrap gate logs while it holds an empty member back: {@code bootstrap gate: this volume is empty; waiting for
+ * The line that the bootstrap gate logs while it blocks an empty member: {@code bootstrap gate: this volume is empty; waiting for
  * kafka-1; has data: kafka-2}.
  *
  * @param isWaiting whether the container has logged nothing since

@@ -7,17 +7,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a server said before it ended: the end of its log, or a file that it wrote for Kubernetes. */
+/** Finds the cause of an exit in the end of a container's log, or in its termination message. */
 final class LastWords {
     private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;]*m");
 
-    /** Where an exception came from, and lines that only say that there was an error. */
+    /** Stack frames, and lines that report an error without its cause. */
     private static final Pattern NOTHING = Pattern.compile(
             "|at \\S+\\(.*|[\\w.$]+(Exception|Error):?|\\.\\.\\. \\d+ (more|common frames omitted)|.* did not exit normally.*|.* died while starting up.*"
                     // The same in Go.
                     + "|goroutine \\d+ .*]:|\\S+\\.(go|s):\\d+( \\+0x\\w+)?|created by \\S+( in goroutine \\d+)?|\\S+\\([{}, .?_x0-9a-f]*\\)");
 
-    /** A server that stops because of an error goes on to tell how it stops. */
+    /** After a fatal error, many servers log their shutdown at these levels. */
     private static final Pattern HARMLESS = Pattern.compile(
             "^(?:(?!ERROR|FATAL).){0,100}?(?:\\b(?:TRACE|DEBUG|INFO|WARN|WARNING)\\b"
                     + "|\\[(?:debug|info|notice|warning)]|<(?:Information|Warning)>|\"level\": ?\"(?:debug|info|warn)\")");
@@ -25,25 +25,25 @@ final class LastWords {
     private static final Pattern JSON =
             Pattern.compile("\"(?:msg|message|err|error|error\\.message)\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
-    /** Where a trace begins that stands in the line of its exception. */
+    /** The start of a stack trace that is on the same line as its exception. */
     private static final Pattern TRACE = Pattern.compile(" at [a-z]\\w*\\.[\\w.$]+\\(.*");
 
-    /** Who reads more looks at the log. */
+    /** Longer lines are truncated; the report points to the log. */
     private static final int LONGEST = 400;
 
-    /** What is left of a reason's line for a quotation. */
+    /** The characters left for a quotation in a reason's line. */
     private static final int AFTER_PREFIX = 260;
 
     private LastWords() {}
 
     /**
-     * A line with known words.
+     * A log line that matches a known fatal message.
      *
-     * @param said the line
+     * @param said the relevant part of the line
      */
     record Known(String said, Ending ending) {}
 
-    /** The last line that says why; empty where there is none. */
+    /** The last error line, or else the last informative line; empty if there is none. */
     static String of(String message) {
         String last = "";
         String harmless = "";
@@ -62,10 +62,10 @@ final class LastWords {
     }
 
     /**
-     * The first known words in the message; null where there are none. Many servers say a lot after the reason, so all lines
-     * count.
+     * The first known fatal message; null if there is none. Many servers keep logging after the cause, so all lines are
+     * searched.
      *
-     * @param systems endings of all that are known
+     * @param systems the fatal messages of all known systems
      */
     static @Nullable Known known(String message, List<Ending> systems) {
         List<String> lines = lines(message);
@@ -78,7 +78,7 @@ final class LastWords {
         return known(List.of(of(message)), AnyEnding.LAST);
     }
 
-    /** The same for a server that still runs, which may log such words as a warning and carry on. */
+    /** The same for a running server. Skips warnings, because the server survives those. */
     static @Nullable Known knownWhileRunning(String log, List<Ending> endings) {
         return known(
                 lines(log).stream()
@@ -99,12 +99,12 @@ final class LastWords {
         return null;
     }
 
-    /** Redacted before one is chosen: a line of a private key does not show what it is. */
+    /** Redacts before splitting: a single line of a private key is not recognizable as a secret. */
     static List<String> lines(String message) {
         return Redactor.text(COLOUR.matcher(message).replaceAll("")).lines().toList();
     }
 
-    /** The part of the line that says it. */
+    /** The part of the line around the match. */
     static String shown(String whole, Pattern words) {
         String line = whole.strip();
         String said = withoutJson(line);

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Objects as the API server has them, with their status and events. They are indexed once, so no lookup reads them all. */
+/** A snapshot of live objects with their status and events. They are indexed once, so no lookup scans them all. */
 final class Live {
     private static final Pattern ORDINAL = Pattern.compile("-\\d+$");
 
@@ -40,10 +40,10 @@ final class Live {
     private final Map<String, Pattern> reasonPatterns = new HashMap<>();
 
     /**
-     * Objects that somebody read.
+     * Indexes the objects.
      *
-     * @param unseen what could not be read, in the words of kubectl: {@code services}
-     * @param endings what servers say before they end
+     * @param unseen the resources that could not be read, as kubectl names them: {@code services}
+     * @param endings the known fatal log messages
      * @param readAt the second in which they were read; 0 if unknown
      */
     Live(List<Document> all, List<String> unseen, List<Ending> endings, long readAt) {
@@ -82,7 +82,7 @@ final class Live {
         return now;
     }
 
-    /** Whether the container's last exit still says something about the present. */
+    /** Whether the container's last exit is still relevant. */
     boolean isLastExitCurrent(Pod pod, MapNode status) {
         if (Pod.lastExit(status).entries().isEmpty() || pod.hasCompleted(status)) {
             return false;
@@ -92,7 +92,7 @@ final class Live {
                         && (!pod.isReady() || !said(pod.document(), "BackOff").isEmpty()));
     }
 
-    /** Whether the pod's node stopped answering, and no container has started or been probed since. */
+    /** Whether the pod's node became unreachable, and no container has started or been probed since. */
     boolean hasLostNode(Pod pod) {
         if (pod.isReady()) {
             return false;
@@ -108,7 +108,7 @@ final class Live {
                 <= lastSecond(pod.document(), "NodeNotReady");
     }
 
-    /** Whether the newest of these events is no older than the time since which the pod is not ready. */
+    /** Whether the newest event with these reasons dates from the pod's current period of unreadiness. */
     boolean isCurrent(Pod pod, String reasons) {
         long second = lastSecond(pod.document(), reasons);
         return second == 0 || second >= pod.readinessChanged() - GRACE;
@@ -167,7 +167,7 @@ final class Live {
         return Workload.statefulSetsIn(all);
     }
 
-    /** Whether an object of the kind that is not here does not exist. */
+    /** Whether objects of this kind were readable, so that a missing one really does not exist. */
     boolean sees(String kind) {
         return hasRead(kind.toLowerCase(Locale.ROOT) + "s");
     }
@@ -176,7 +176,7 @@ final class Live {
         return !unseen.contains(words);
     }
 
-    /** All of them, also those of no set. */
+    /** All pods, including those of other workloads. */
     List<Pod> pods() {
         return all("Pod").stream().map(Pod::new).toList();
     }
@@ -227,20 +227,20 @@ final class Live {
     }
 
     /**
-     * The newest message of an event about the object with one of these reasons; empty where there is none. It may be
-     * an hour old, so the caller checks that it still holds.
+     * The message of the object's newest event with one of these reasons; empty if there is none. It may be
+     * an hour old, so the caller must check that it is still true.
      */
     String said(Document about, String reasons) {
         String uid = Nodes.text(about.root(), "metadata", "uid");
         return saidOfName(about, reasons, its -> uid.isEmpty() || its.isEmpty() || its.equals(uid));
     }
 
-    /** The same, also about objects that had the name before: a pod keeps it when the set makes it anew. */
+    /** The same, including earlier objects of this name: a StatefulSet recreates a pod under the same name. */
     String saidOfName(Document about, String reasons) {
         return saidOfName(about, reasons, its -> true);
     }
 
-    /** The second of the newest event of them; 0 where there is none. */
+    /** The second of the newest event with one of these reasons; 0 if there is none. */
     long lastSecond(Document about, String reasons) {
         MapNode event = event(about, reasons, its -> true);
         return event == null ? 0 : second(event);
@@ -260,7 +260,7 @@ final class Live {
                 .orElse(null);
     }
 
-    /** The endpoints of a Service that lead to the pod, in all its slices. */
+    /** The Service's endpoints for the pod, from all its EndpointSlices. */
     List<Endpoint> endpoints(Document service, Pod pod) {
         return endpointsByServiceAndPod
                 .getOrDefault(List.of(service.namespace(), service.name(), pod.name()), List.of())

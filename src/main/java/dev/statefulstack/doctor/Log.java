@@ -13,10 +13,10 @@ public final class Log {
     private static final int MOST_LINES = 500;
     private static final int MOST_BYTES = 2_000_000;
 
-    /** Of a ready pod, only this many seconds count: a server that cannot write keeps saying so. */
+    /** For a ready pod, only this many seconds are read: a server that cannot write keeps logging the error. */
     private static final int RECENT = 60;
 
-    /** How many seconds a cause may come before the failed probe or the exit. */
+    /** How many seconds a cause may precede the failed probe or the exit. */
     private static final int LEAD = 120;
 
     private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(?:Z|[+-]\\d\\d:\\d\\d) ");
@@ -77,7 +77,7 @@ public final class Log {
         return isPrevious || Nodes.find(status, "state", "terminated") != null;
     }
 
-    /** For {@code kubectl}. */
+    /** The arguments for {@code kubectl}. */
     public List<String> words() {
         List<String> words = new ArrayList<>(
                 pod.document().namespace().isEmpty()
@@ -93,7 +93,7 @@ public final class Log {
         return words;
     }
 
-    /** The second from which on lines are evidence. */
+    /** The second of the oldest line that counts as evidence. */
     private long start() {
         if (hasExited()) {
             return Pod.second(Nodes.text(status, isPrevious ? "lastState" : "state", "terminated", "finishedAt"))
@@ -104,7 +104,7 @@ public final class Log {
 
     /** What kubectl printed. */
     public record Text(Log log, String text) {
-        /** The lines that say something about the present, without their timestamps. */
+        /** The lines that are still relevant, without their timestamps. */
         String current() {
             return since(log.start());
         }

@@ -6,7 +6,7 @@ import dev.statefulstack.doctor.Reason.Kind;
 import java.util.List;
 import java.util.Objects;
 
-/** Most members have lost their data: who still has it, and how to rebuild the cluster from there. */
+/** Most members have lost their data: which members still have it, and how to rebuild the cluster from them. */
 final class LossReasons {
     private LossReasons() {}
 
@@ -38,7 +38,7 @@ final class LossReasons {
                 empty.stream().filter(pod -> evidence.gate(pod) != null).toList(),
                 names(members.pods().stream().filter(Pod::isReady).toList())));
         if (commands.isEmpty()) {
-            String why = keep + ". While it runs, the empty members copy the data by themselves";
+            String why = keep + ". While it runs, the empty members copy the data automatically";
             return List.of(members.reason(Kind.LOST, what, why, "get", "pods", "--watch"));
         }
         StringBuilder recover = new StringBuilder("rebuild the cluster from " + survivor.name() + "\n");

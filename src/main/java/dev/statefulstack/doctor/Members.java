@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A set and the pods that it has now.
+ * A StatefulSet and its current pods.
  *
  * @param pods by ordinal
- * @param ready how many of them are ready; what the set's status says if pods cannot be read
- * @param systems those that own the set
+ * @param ready the number of ready pods; from the StatefulSet's status if pods cannot be read
+ * @param systems the systems that recognize the StatefulSet
  * @param services see {@link Selections#services}
  */
 record Members(
@@ -42,7 +42,7 @@ record Members(
         return new Members(live, set, pods, ready, owners, selections.services(set), selections.budgets(set));
     }
 
-    /** Whether a selector, which is nothing but labels and values, selects the pods. */
+    /** Whether an equality-based selector matches the pod template. */
     boolean isSelectedBy(Map<String, String> selector) {
         return Workload.selects(selector, set.podLabels());
     }
@@ -59,7 +59,7 @@ record Members(
         return Nodes.text(set.document().root(), path);
     }
 
-    /** About the whole set. */
+    /** A reason that concerns the whole StatefulSet. */
     Reason reason(Kind kind, String what, String why, String... next) {
         return new Reason(kind, "", what, why, next.length == 0 ? "" : Kubectl.call(set.document(), next));
     }

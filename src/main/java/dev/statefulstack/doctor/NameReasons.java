@@ -6,7 +6,7 @@ import dev.statefulstack.manifest.ServiceDocument;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Members call each other by names, which only the governing Service gives them. */
+/** Problems with the pods' DNS names, which come from the StatefulSet's headless Service. */
 final class NameReasons {
     private final Members members;
     private final String name;
@@ -29,15 +29,15 @@ final class NameReasons {
     private void service() {
         Document found = members.live().find("Service", members.set().namespace(), name);
         if (found == null) {
-            add("the Service " + name + " is not there", "without it, pods have no names in DNS", "get", "services");
+            add("the Service " + name + " does not exist", "without it, the pods have no DNS records", "get", "services");
             return;
         }
         ServiceDocument service = new ServiceDocument(found);
         if (!service.isHeadless()) {
             add(
-                    "the Service " + name + " is not headless: it has the address " + service.text("clusterIP"),
-                    "only a Service with clusterIP: None gives each pod a name; the field cannot be changed, so delete the"
-                            + " Service and apply it anew",
+                    "the Service " + name + " is not headless: it has the cluster IP " + service.text("clusterIP"),
+                    "only a Service with clusterIP: None gives each pod a DNS record. The field is immutable, so delete the"
+                            + " Service and apply it again",
                     "get",
                     "service",
                     name,
@@ -46,9 +46,9 @@ final class NameReasons {
         }
         if (!members.isSelectedBy(service.selector())) {
             add(
-                    "the Service " + name + " selects " + service.selector() + ", and the pods are labelled "
+                    "the Service " + name + " selects " + service.selector() + ", but the pods have the labels "
                             + members.set().podLabels(),
-                    "pods that it does not select have no names in DNS",
+                    "pods that it does not select have no DNS records",
                     "get",
                     "pods",
                     "--show-labels");
@@ -57,7 +57,7 @@ final class NameReasons {
         }
     }
 
-    /** Kubernetes lists also pods that are not ready, but gives those no names unless the Service asks for it. */
+    /** Pods that are not ready have endpoints too, but no DNS records unless the Service sets publishNotReadyAddresses. */
     private void endpoints(ServiceDocument service) {
         for (Pod pod : members.pods()) {
             String address = pod.status("podIP");
@@ -67,8 +67,8 @@ final class NameReasons {
                 reasons.add(Members.reason(
                         Kind.CAUSE,
                         pod,
-                        "the Service " + name + " selects it, and has no endpoint with its address " + address,
-                        "without an endpoint it has no name in DNS; Kubernetes' controller has to make one",
+                        "the Service " + name + " selects it, but has no endpoint with its address " + address,
+                        "without an endpoint the pod has no DNS record; the EndpointSlice controller should create one",
                         "get",
                         "endpointslices",
                         "-l",
@@ -81,8 +81,8 @@ final class NameReasons {
                 && !service.text("publishNotReadyAddresses").equals("true")) {
             reasons.add(members.reason(
                     Kind.WAITS,
-                    "the Service " + name + " gives no names to pods that are not ready",
-                    "members that need each other to become ready wait for ever; publishNotReadyAddresses ends that",
+                    "the Service " + name + " publishes no DNS records for pods that are not ready",
+                    "members that need each other to become ready are deadlocked; set publishNotReadyAddresses",
                     "patch",
                     "service",
                     name,
@@ -91,15 +91,15 @@ final class NameReasons {
         }
     }
 
-    /** Both are fixed when the pod is made; a set that was made anew keeps its pods. */
+    /** Hostname and subdomain are set when the pod is created, and a recreated StatefulSet adopts the old pods. */
     private void host(Pod pod) {
         String host = pod.spec("hostname") + "." + pod.spec("subdomain");
         if (!host.equals(pod.name() + "." + name)) {
             reasons.add(Members.reason(
                     Kind.CAUSE,
                     pod,
-                    "its name in DNS is " + host + ", and the others look for " + pod.name() + "." + name,
-                    "a pod keeps hostname and subdomain; the next one gets those of the set",
+                    "its DNS name is " + host + ", but its peers look up " + pod.name() + "." + name,
+                    "a pod's hostname and subdomain are immutable; its replacement gets them from the StatefulSet",
                     "delete",
                     "pod",
                     pod.name()));

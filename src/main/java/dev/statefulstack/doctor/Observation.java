@@ -6,8 +6,8 @@ import dev.statefulstack.change.Fact;
  * A fact, and where it comes from.
  *
  * @param witness the pod that answered or logged
- * @param line of the log; empty for an answer
- * @param command that shows it again
+ * @param line the log line; empty for a command's output
+ * @param command the command that shows the evidence again
  */
 record Observation(Fact fact, String witness, String container, String line, String command) {
     /** The pod that it is about; empty for the whole cluster. */

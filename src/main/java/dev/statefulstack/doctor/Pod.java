@@ -46,14 +46,14 @@ record Pod(Document document) {
         return Nodes.text(document.root(), "status", field);
     }
 
-    /** One of each family of addresses; a Service may use either. */
+    /** One address per IP family; a Service may use either. */
     List<String> addresses() {
         List<String> addresses = new ArrayList<>(List.of(status("podIP")));
         Nodes.maps(document.root(), "status", "podIPs").forEach(each -> addresses.add(Nodes.text(each, "ip")));
         return addresses;
     }
 
-    /** The one of the set's templates that it was made from. */
+    /** The StatefulSet revision that the pod was created from. */
     String revision() {
         return Nodes.text(document.root(), "metadata", "labels", "controller-revision-hash");
     }
@@ -66,7 +66,7 @@ record Pod(Document document) {
         return !Nodes.text(document.root(), "metadata", "deletionTimestamp").isEmpty();
     }
 
-    /** Whether programs can be run in it. */
+    /** Whether all containers are running, so that {@code kubectl exec} works. */
     boolean isRunning() {
         for (MapNode container : Nodes.maps(document.root(), "status", "containerStatuses")) {
             if (Nodes.find(container, "state", "running") == null) {
@@ -76,14 +76,14 @@ record Pod(Document document) {
         return status("phase").equals("Running") && !isBeingDeleted();
     }
 
-    /** Whether its network and its volumes are there; Kubernetes 1.28 and older do not say it. */
+    /** Whether its network and volumes are set up. Kubernetes 1.28 and older lack the condition. */
     boolean hasRoom() {
-        String said = Nodes.text(condition("PodReadyToStartContainers"), "status");
-        return said.isEmpty()
+        String status = Nodes.text(condition("PodReadyToStartContainers"), "status");
+        return status.isEmpty()
                 ? containers().stream()
                         .anyMatch(each -> !Nodes.text(each, "state", "waiting", "reason")
                                 .matches("ContainerCreating|PodInitializing"))
-                : said.equals("True");
+                : status.equals("True");
     }
 
     /** The Deployment that it belongs to, by the name of its ReplicaSet; empty for other pods. */
@@ -98,7 +98,7 @@ record Pod(Document document) {
         return "";
     }
 
-    /** The minute since which it runs and is not ready; 0 where nothing says it. */
+    /** The minute since which it has been running but not ready; 0 if unknown. */
     long waitsSince() {
         long since = minute(Nodes.text(condition("Ready"), "lastTransitionTime"));
         for (MapNode status : Nodes.maps(document.root(), "status", "containerStatuses")) {
@@ -107,13 +107,13 @@ record Pod(Document document) {
         return since;
     }
 
-    /** The number of the minute that Kubernetes writes as {@code 2026-12-21T10:00:00Z}; 0 for another text. */
+    /** Converts a timestamp such as {@code 2026-12-21T10:00:00Z} to a count of minutes; 0 for any other string. */
     static long minute(String time) {
         Matcher parts = TIME.matcher(time);
         if (!parts.lookingAt()) {
             return 0;
         }
-        // Years begin in March, so that the day of a leap year is their last one.
+        // Years begin in March, so that a leap day is the last day of its year.
         long months = 12 * Long.parseLong(parts.group(1)) + Long.parseLong(parts.group(2)) - 3;
         long year = months / 12;
         long days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * (months % 12) + 2) / 5;
@@ -122,8 +122,8 @@ record Pod(Document document) {
     }
 
     /**
-     * Whether what ended the container's last run is over: it has been ready for a while, has outlived that run by far, or became
-     * ready later in this run than the last one ended.
+     * Whether the cause of the container's last exit is gone: the container has been ready for a while, has run much longer than
+     * last time, or became ready later in this run than it exited in the last one.
      */
     boolean hasRecovered(MapNode container, long now) {
         long started = second(Nodes.text(container, "state", "running", "startedAt"));
@@ -142,12 +142,12 @@ record Pod(Document document) {
                 : now - started >= STEADILY_RUNNING && now - started > Math.min(2 * lasted, 2 * STEADILY_RUNNING);
     }
 
-    /** Between two times; negative where one is not known. */
+    /** The seconds between two timestamps; negative if one is unknown. */
     private static long seconds(String from, String to) {
         return second(from) > 0 && second(to) > 0 ? second(to) - second(from) : -1;
     }
 
-    /** The number of the second, counted like {@link #minute}; 0 for another text. Logs have the node's time zone. */
+    /** Converts a timestamp to a count of seconds, like {@link #minute}; 0 for any other string. Logs use the node's time zone. */
     static long second(String time) {
         Matcher parts = SECOND.matcher(time);
         if (!parts.find()) {
@@ -158,7 +158,7 @@ record Pod(Document document) {
         return 60 * (minute(time) - zone) + Long.parseLong(parts.group(1));
     }
 
-    /** The second in which it last became ready or not ready; 0 where nothing says it. */
+    /** The second of the last transition of the Ready condition; 0 if unknown. */
     long readinessChanged() {
         return second(Nodes.text(condition("Ready"), "lastTransitionTime"));
     }
@@ -215,7 +215,7 @@ record Pod(Document document) {
                 .allMatch(each -> Nodes.text(each, "started").equals("true"));
     }
 
-    /** How long a container that is still starting may take, as its startup probe has it; 0 for a pod that has started. */
+    /** How long the startup probe of a starting container allows; 0 for a pod that has started. */
     long secondsToStart() {
         long longest = 0;
         for (MapNode status : Nodes.maps(document.root(), "status", "containerStatuses")) {
@@ -244,14 +244,14 @@ record Pod(Document document) {
         return new MapNode(List.of());
     }
 
-    /** What the kubelet says of each container, in the order in which they start. */
+    /** The container statuses, init containers first. */
     List<MapNode> containers() {
         List<MapNode> containers = new ArrayList<>(Nodes.maps(document.root(), "status", "initContainerStatuses"));
         containers.addAll(Nodes.maps(document.root(), "status", "containerStatuses"));
         return containers;
     }
 
-    /** The claims that it mounts. */
+    /** The names of the PVCs that it mounts. */
     List<String> claims() {
         List<String> claims = new ArrayList<>();
         for (MapNode volume : Nodes.maps(document.root(), "spec", "volumes")) {

@@ -1,6 +1,7 @@
 package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Ending;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.doctor.Reason.Kind;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Why a pod is not ready, in the order in which a pod comes up: node, volumes, images, containers, probes. */
+/** Why a pod is not ready, checked in the order of pod startup: node, volumes, images, containers, probes. */
 final class PodReasons {
     private static final String MOUNTS = "FailedMount|FailedCreatePodSandBox|FailedMapVolume";
 
@@ -19,7 +20,7 @@ final class PodReasons {
             "ProvisioningFailed|FailedBinding|ExternalProvisioning|ClaimLost|ClaimMisbound|VolumeMismatch";
 
     /**
-     * What the scheduler says of nodes that cannot have the volume, in older and newer versions. Source:
+     * The scheduler's message for nodes that cannot attach the volume, in older and newer versions. Source:
      * kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/binder.go.
      */
     private static final Pattern NOT_THERE =
@@ -27,7 +28,7 @@ final class PodReasons {
 
     private static final String EVICTIONS = "Evicted|Preempted";
 
-    /** 128 and the number of the signal SIGILL. */
+    /** 128 plus the number of SIGILL. */
     private static final String ILLEGAL_INSTRUCTION = "132";
 
     /** In seconds. */
@@ -38,7 +39,7 @@ final class PodReasons {
     private final @Nullable Members members;
     private final @Nullable Evidence evidence;
 
-    /** For a pod of no StatefulSet, whose logs are not read. */
+    /** For a pod outside any StatefulSet; its logs are not read. */
     PodReasons(Live live, Pod pod) {
         this.live = live;
         this.pod = pod;
@@ -75,15 +76,15 @@ final class PodReasons {
         if (pod.isReady()) {
             return live.sees("Event") ? containers() : null;
         }
-        // One that is stopped fails for a moment, since its server ends with the number of the signal.
+        // A terminating pod is briefly Failed, because its server exits with the signal's number.
         if (pod.status("phase").equals("Failed") && !pod.isBeingDeleted()) {
             return describe("it has failed: " + pod.status("reason") + " " + pod.status("message"));
         }
         if (live.hasLostNode(pod)) {
             return reason(
                     Kind.CAUSE,
-                    "its node " + pod.spec("nodeName") + " does not answer",
-                    "Kubernetes does not replace the pod until the node is back or declared out of service. Power the node off"
+                    "its node " + pod.spec("nodeName") + " is unreachable",
+                    "Kubernetes does not replace the pod until the node recovers or is tainted as out of service. Power the node off"
                             + " before you taint it: two nodes that write to one volume corrupt it. Remove the taint when the node returns",
                     "taint",
                     "node",
@@ -91,7 +92,7 @@ final class PodReasons {
                     "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
         }
         if (pod.isBeingDeleted()) {
-            return reason(Kind.WAITS, "it is being deleted", "", "get", "pod", pod.name(), "-o", "wide");
+            return reason(Kind.WAITS, "it is terminating", "", "get", "pod", pod.name(), "-o", "wide");
         }
         Reason claim = claim();
         if (claim != null) {
@@ -103,18 +104,18 @@ final class PodReasons {
         }
         String mounts = pod.hasRoom() ? "" : mountFailure();
         if (mounts.contains("Multi-Attach")) {
-            String what = "it is not created: " + mounts;
+            String what = "its containers cannot be created: " + mounts;
             Reason holder = holder(what);
             return holder == null ? reason(Kind.CAUSE, what, Refusals.why(mounts), "get", "volumeattachments") : holder;
         }
         if (!mounts.isEmpty()) {
-            return describe("it is not created: " + mounts);
+            return describe("its containers cannot be created: " + mounts);
         }
         Reason container = containers();
         return container == null ? waits() : container;
     }
 
-    /** While a volume is not attached, the kubelet only says that it timed out. */
+    /** Prefers the attach error: while a volume is not attached, the kubelet only reports a timeout. */
     private String mountFailure() {
         String attach = live.said(pod.document(), "FailedAttachVolume");
         long attached = live.lastSecond(pod.document(), "SuccessfulAttachVolume");
@@ -122,9 +123,9 @@ final class PodReasons {
         return attach.isEmpty() || isOver ? live.said(pod.document(), MOUNTS) : attach;
     }
 
-    /** @param message of the scheduler: what is wrong with how many nodes */
+    /** @param message the scheduler's summary of why each node was rejected */
     private Reason scheduling(String message) {
-        String what = "no node takes it: " + message;
+        String what = "it cannot be scheduled: " + message;
         Reason holder = message.contains("ReadWriteOncePod") ? holder(what) : null;
         if (holder != null) {
             return holder;
@@ -135,15 +136,15 @@ final class PodReasons {
                 : reason(
                         Kind.CAUSE,
                         what,
-                        "its volume can be used in one zone or on one node only, and no node there takes the pod. Add one there,"
-                                + " or uncordon it. A StorageClass with volumeBindingMode: WaitForFirstConsumer makes new"
+                        "its volume is bound to one zone or node, and no node there can run the pod. Add a node there,"
+                                + " or uncordon one. A StorageClass with volumeBindingMode: WaitForFirstConsumer provisions new"
                                 + " volumes where their pods can run",
                         "describe",
                         "pv",
                         volume);
     }
 
-    /** The first volume behind its claims; empty where none is known. */
+    /** The first PersistentVolume bound to its PVCs; empty if none is known. */
     private String volume() {
         for (String name : pod.claims()) {
             Document claim = live.find("PersistentVolumeClaim", pod.document().namespace(), name);
@@ -155,7 +156,7 @@ final class PodReasons {
         return "";
     }
 
-    /** Another pod that has a volume of this one, and how to end it; null where nobody sees one. */
+    /** Another pod that holds one of this pod's volumes, and how to stop it; null if none is visible. */
     private @Nullable Reason holder(String what) {
         Pod other = live.sharingClaim(pod);
         if (other == null) {
@@ -163,20 +164,20 @@ final class PodReasons {
         }
         String deployment = other.deployment();
         String why = "the pod " + other.name() + (deployment.isEmpty() ? "" : " of the Deployment " + deployment)
-                + " uses the same volume, which one node can have at a time. End it if nobody needs it";
+                + " uses the same volume, which can be attached to only one node at a time. Stop that pod if it is not needed";
         return deployment.isEmpty()
                 ? reason(Kind.CAUSE, what, why, "delete", "pod", other.name())
                 : reason(Kind.CAUSE, what, why, "scale", "deployment/" + deployment, "--replicas=0");
     }
 
-    /** The set has made the pod anew, so only the event tells of it. */
+    /** The StatefulSet has recreated the pod, so only the event shows the eviction. */
     private @Nullable Reason evicted() {
         String said = live.saidOfName(pod.document(), EVICTIONS);
         return said.isEmpty()
                 ? null
                 : reason(
                         pod.isReady() || !live.isCurrent(pod, EVICTIONS) ? Kind.BESIDES : Kind.CAUSE,
-                        "a node has thrown it out: " + said,
+                        "it was evicted: " + said,
                         "",
                         "get",
                         "events",
@@ -184,15 +185,15 @@ final class PodReasons {
                         "involvedObject.name=" + pod.name());
     }
 
-    /** A claim without a volume, where something is said of it; one may wait for the pod to get a node. */
+    /** A missing PVC, or an unbound one with a problem event. Without an event, it may just wait for its first consumer. */
     private @Nullable Reason claim() {
         for (String name : pod.claims()) {
-            // As the set's template calls it, so that all pods have the same.
-            String claimed = "its claim " + name.replace("-" + pod.name(), "");
+            // The template's name, so that the lines of all pods merge.
+            String claimed = "its PVC " + name.replace("-" + pod.name(), "");
             Document claim = live.find("PersistentVolumeClaim", pod.document().namespace(), name);
             if (claim == null) {
                 if (live.sees("PersistentVolumeClaim")) {
-                    return reason(Kind.CAUSE, claimed + " is not there", "", "get", "pvc");
+                    return reason(Kind.CAUSE, claimed + " does not exist", "", "get", "pvc");
                 }
                 continue;
             }
@@ -200,8 +201,8 @@ final class PodReasons {
             if (!said.isEmpty() && !Nodes.text(claim.root(), "status", "phase").equals("Bound")) {
                 return reason(
                         Kind.CAUSE,
-                        claimed + " has no volume: " + said,
-                        "a pod starts only when all its claims have volumes",
+                        claimed + " is not bound: " + said,
+                        "a pod starts only when all its PVCs are bound to volumes",
                         "describe",
                         "pvc",
                         name);
@@ -220,7 +221,7 @@ final class PodReasons {
         return null;
     }
 
-    /** What keeps it from starting now comes before how it ended earlier. */
+    /** What blocks the start now takes precedence over an earlier exit. */
     private @Nullable Reason container(MapNode container) {
         String name = Nodes.text(container, "name");
         String waits = Nodes.text(container, "state", "waiting", "reason");
@@ -254,9 +255,10 @@ final class PodReasons {
             return logged(name);
         }
         String words = known == null ? LastWords.of(message) : known.said();
-        String what = "the container " + name + " ends again and again: " + ended + ", exit code "
+        String what = "the container " + name + " keeps exiting: " + ended + ", exit code "
                 + Nodes.text(container, state, "terminated", "exitCode") + ", "
-                + Nodes.text(container, "restartCount") + " restarts" + (words.isEmpty() ? "" : "; it said: " + words);
+                + Counts.of(Nodes.integer(container, 0, "restartCount"), "restart")
+                + (words.isEmpty() ? "" : "; its log says: " + words);
         if (known != null) {
             return reason(Kind.KNOWN, what, advice(known.ending()), next(known.ending(), name, log(name)));
         }
@@ -264,10 +266,10 @@ final class PodReasons {
             return reason(
                     Kind.CAUSE,
                     what,
-                    "the processor of " + pod.spec("nodeName")
-                            + " lacks an instruction that the program needs. Choose other"
-                            + " machines with nodeSelector; give a virtual one the CPU type \"host\"; or take an image for older"
-                            + " processors",
+                    "the CPU of " + pod.spec("nodeName")
+                            + " lacks an instruction that the program needs. Select other"
+                            + " nodes with nodeSelector, give a virtual machine the CPU type \"host\", or use an image for older"
+                            + " CPUs",
                     log(name));
         }
         boolean lacksMemory = ended.equals("OOMKilled");
@@ -277,8 +279,8 @@ final class PodReasons {
                 lacksMemory
                         ? "it needs more memory than its limit allows"
                         : hasNewVolume()
-                                ? "its volume is newer than those of the others: it began without data, and they may still know"
-                                        + " the member that had it"
+                                ? "its volume is newer than its peers' volumes: it started without data, and its peers may still"
+                                        + " have the old member registered"
                                 : "",
                 log(name));
     }
@@ -296,7 +298,7 @@ final class PodReasons {
                 ? null
                 : reason(
                         Kind.KNOWN,
-                        "it runs, and is not ready; its log says: " + known.said(),
+                        "it is running but not ready; its log says: " + known.said(),
                         advice(known.ending()),
                         next(known.ending(), container, "logs", pod.name(), "-c", container, "--tail=50"));
     }
@@ -314,7 +316,7 @@ final class PodReasons {
         return evidence == null ? ending.advice().text() : evidence.copies().print(ending.advice(), pod);
     }
 
-    /** Whether its claims were made at least an hour after those of all other members. */
+    /** Whether its PVCs were created at least an hour after those of all other members. */
     private boolean hasNewVolume() {
         long own = live.oldestClaimCreated(pod);
         List<Pod> siblings = live.siblings(pod);
@@ -330,7 +332,7 @@ final class PodReasons {
         return new String[] {"logs", pod.name(), "-c", container, "--previous", "--tail=50"};
     }
 
-    /** What another member knows, where the way out begins with that; else the log says more. */
+    /** The command to run on a ready peer, if the fix starts with one; otherwise the log command. */
     private String[] next(Ending ending, String container, String... log) {
         Pod other = ending.question().isEmpty() ? null : live.readySibling(pod);
         if (other == null) {
@@ -348,7 +350,7 @@ final class PodReasons {
                 String name = Nodes.text(container, "name");
                 return reason(
                         Kind.WAITS,
-                        "its init container " + name + " has not ended" + gate(),
+                        "its init container " + name + " has not completed" + gate(),
                         "",
                         "logs",
                         pod.name(),
@@ -365,7 +367,7 @@ final class PodReasons {
                 Kind.WAITS,
                 (seconds > 0
                                 ? "it is starting, and may take " + ProbeReasons.time(seconds)
-                                : "it runs, and is not ready")
+                                : "it is running but not ready")
                         + (gate().isEmpty() ? probes().failure() : gate()),
                 "",
                 "logs",

@@ -1,5 +1,6 @@
 package dev.statefulstack.doctor;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.doctor.Reason.Kind;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
@@ -7,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the kubelet's probes say of a pod. */
+/** Failed probes of a pod. */
 record ProbeReasons(Live live, Pod pod) {
     private static final Pattern KILLED = Pattern.compile("^Container (\\S+) failed (liveness|startup) probe");
     private static final Pattern TIMEOUT = Pattern.compile("(?i)timed out|timeout|deadline exceeded");
@@ -29,7 +30,7 @@ record ProbeReasons(Live live, Pod pod) {
         return Members.reason(
                 Kind.KNOWN,
                 pod,
-                "the kubelet ends the container " + name + " again and again, because its " + probe.group(2)
+                "the kubelet keeps restarting the container " + name + ", because its " + probe.group(2)
                         + " probe fails" + failure(),
                 probe.group(2).equals("startup")
                         ? "if it only needs longer to start, raise the probe's failureThreshold"
@@ -50,16 +51,16 @@ record ProbeReasons(Live live, Pod pod) {
                         * Math.max(timeout, Nodes.integer(container, 10, "livenessProbe", "periodSeconds"))
                 + Nodes.integer(pod.document().root(), 30, "spec", "terminationGracePeriodSeconds");
         if (ran <= firstKill && Nodes.find(container, "startupProbe") == null) {
-            return "if it only needs long to start, give it a startupProbe: until that succeeds, the others wait";
+            return "if it only needs longer to start, add a startupProbe: the other probes wait until that succeeds";
         }
         String before = "the server had started" + (ran > 0 ? ", and ran for " + time(ran) : "");
         return TIMEOUT.matcher(failure()).find()
-                ? before + "; then the probe took too long. Raise its timeoutSeconds from " + timeout
+                ? before + "; then the probe timed out. Raise its timeoutSeconds from " + timeout
                         + ", use a lighter probe such as tcpSocket, or give the container more CPU"
-                : before + "; its log may say why it stopped answering";
+                : before + "; its log may show why it stopped responding";
     }
 
-    /** The last failure since the pod stopped being ready, in the same words for all pods; empty if there is none. */
+    /** The last failure since the pod became unready, without its address so that lines merge; empty if there is none. */
     String failure() {
         String said = live.said(pod.document(), "Unhealthy").strip();
         for (String address : pod.addresses()) {
@@ -70,6 +71,6 @@ record ProbeReasons(Live live, Pod pod) {
     }
 
     static String time(long seconds) {
-        return seconds < 120 ? seconds + " seconds" : seconds / 60 + " minutes";
+        return seconds < 120 ? Counts.of(seconds, "second") : seconds / 60 + " minutes";
     }
 }

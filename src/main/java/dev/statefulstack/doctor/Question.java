@@ -8,9 +8,8 @@ import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A program to run in a pod, which changes nothing. */
+/** A read-only diagnostic command to run in a pod. */
 public final class Question {
-    /** What it is about. */
     enum Topic {
         NAMES,
         DISK_SPACE,
@@ -45,7 +44,7 @@ public final class Question {
         return topic;
     }
 
-    /** For {@code kubectl}. */
+    /** The arguments for {@code kubectl}. */
     public List<String> words() {
         List<String> words = new ArrayList<>(List.of("exec", pod, "-c", health.container(), "--"));
         words.addAll(health.program());
@@ -68,7 +67,7 @@ public final class Question {
         return topic == Topic.NAMES ? Fact.cause(what) : Fact.problem(what);
     }
 
-    /** What a program printed, or what kubectl said instead. */
+    /** The command's output, or kubectl's error. */
     public record Answer(Question question, String text, boolean hasTimedOut) {
         public Answer(Question question, String text) {
             this(question, text, false);
@@ -85,7 +84,7 @@ public final class Question {
                     .toList();
         }
 
-        /** What was asked and said instead. */
+        /** The command, and the unexpected output. */
         Reason missing() {
             return new Reason(Reason.Kind.BESIDES, question.pod, text, "", question.command());
         }

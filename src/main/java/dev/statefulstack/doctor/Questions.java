@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What to ask the running pods of a set: their own name, the names of the others, their disk space, and how they see their system. */
+/** The diagnostic commands for a StatefulSet's running pods: hostname, DNS names of peers, disk space and system health. */
 final class Questions {
     private final Members members;
 
@@ -63,10 +63,10 @@ final class Questions {
                 "^\\S+\\s*$",
                 answer -> answer.startsWith(name + ".")
                         ? ""
-                        : "the pod calls itself " + answer.strip() + ", and the others look for " + name);
+                        : "the pod's hostname is " + answer.strip() + ", but its peers look up " + name);
     }
 
-    /** A pod's hosts file has localhost, so that an answer is never empty. */
+    /** Also looks up localhost, which is in every pod's hosts file, so that the output is never empty. */
     private Health others() {
         List<String> names = new ArrayList<>();
         Document service = members.live()
@@ -84,7 +84,7 @@ final class Questions {
         return new Health(container(), program, "(?m)^\\S+\\s+localhost", answer -> {
             List<String> unknown =
                     names.stream().filter(name -> !answer.contains(name)).toList();
-            return unknown.isEmpty() ? "" : "DNS does not know " + String.join(", ", unknown);
+            return unknown.isEmpty() ? "" : "DNS cannot resolve " + String.join(", ", unknown);
         });
     }
 

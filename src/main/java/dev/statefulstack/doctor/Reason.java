@@ -3,32 +3,32 @@ package dev.statefulstack.doctor;
 import dev.statefulstack.redact.Redactor;
 
 /**
- * Something that is wrong.
+ * One problem of a StatefulSet or a pod.
  *
- * @param pod empty where it is about the whole set
- * @param what is wrong, with the values, and in the words of Kubernetes where it said something
- * @param why it matters; empty where that is plain
- * @param next a command that shows more or mends it; empty where there is none
- * @param recover a title line and indented shell lines that rebuild the cluster; empty where there are none
+ * @param pod empty if it concerns the whole StatefulSet
+ * @param what the problem, with its values and Kubernetes' own message if there is one
+ * @param why why it matters; empty if that is obvious
+ * @param next a command that shows more or fixes it; empty if there is none
+ * @param recover a title line and indented shell lines that rebuild the cluster; empty if there are none
  */
 record Reason(Kind kind, String pod, String what, String why, String next, String recover) {
-    /** In the order of what explains most. */
+    /** Ordered from root cause to symptom. */
     enum Kind {
         /** A volume is full. */
         FULL,
         /** Most members are empty. */
         LOST,
-        /** Wrong by itself, whatever other pods do. */
+        /** A fault that does not depend on other pods. */
         CAUSE,
-        /** A server reports something that has one cause. */
+        /** A server reports an error that has a single known cause. */
         KNOWN,
-        /** A server ends, perhaps because it misses others. */
+        /** A server exits, perhaps because its peers are down. */
         ENDS,
-        /** A server runs and is not ready, perhaps because it waits for others. */
+        /** A server is running but not ready, perhaps because it waits for its peers. */
         WAITS,
-        /** Nothing but a consequence of pods that are not ready. */
+        /** Only a consequence of pods that are not ready. */
         FOLLOWS,
-        /** Wrong, and no reason for a pod not to be ready. */
+        /** A problem that does not affect readiness. */
         BESIDES
     }
 
@@ -43,7 +43,7 @@ record Reason(Kind kind, String pod, String what, String why, String next, Strin
         this(kind, pod, what, why, next, "");
     }
 
-    /** What a cluster or a program said, as one short line. */
+    /** Redacts a message and shortens it to one line. */
     static String line(String text) {
         String line = Redactor.text(text).strip().replaceAll("\\s+", " ");
         return line.length() > LONGEST ? line.substring(0, LONGEST) + "..." : line;

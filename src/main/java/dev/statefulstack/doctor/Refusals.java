@@ -3,7 +3,7 @@ package dev.statefulstack.doctor;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What Kubernetes' messages about a pod that it does not create or start mean, and whether waiting helps. */
+/** Explains why Kubernetes does not create or start a pod, and whether waiting helps. */
 final class Refusals {
     private record Meaning(Pattern words, String why) {
         Meaning(String words, String why) {
@@ -19,31 +19,31 @@ final class Refusals {
     private static final List<Meaning> MEANINGS = List.of(
             new Meaning(
                     OPENSHIFT,
-                    "OpenShift assigns user and group ids, and refuses privileged pods. For a stack, call"
+                    "OpenShift assigns user and group ids, and rejects privileged pods. For a stack, call"
                             + " .openShift() on its Environment"),
             new Meaning(
                     "violates PodSecurity",
                     "the namespace enforces a Pod Security Standard. Set the fields that the message names"),
             new Meaning(
                     "exceeded quota",
-                    "waiting helps only if other pods end: raise the ResourceQuota, or lower the requests"),
-            new Meaning("failed quota: .*must specify", "the ResourceQuota demands these values of every container"),
+                    "waiting helps only if other pods terminate: raise the ResourceQuota, or lower the requests"),
+            new Meaning("failed quota: .*must specify", "the ResourceQuota requires these values for every container"),
             new Meaning(
                     "(?i)(secret|configmap|serviceaccount) \"[^\"]+\" not found",
-                    "create it in this namespace; Kubernetes keeps trying, so the pod then starts by itself"),
+                    "create it in this namespace; Kubernetes retries, so the pod then starts automatically"),
             new Meaning(
                     "failed calling webhook",
-                    "an admission webhook does not answer; Kubernetes keeps trying until its server is back"),
+                    "an admission webhook does not respond; Kubernetes retries until it is available"),
             // kubernetes/kubernetes pkg/controller/volume/attachdetach: ReconcilerMaxWaitForUnmountDuration.
             new Meaning(
                     "Multi-Attach",
                     "the volume is still attached to another node. If that node is down or gone, Kubernetes"
-                            + " detaches it by force after 6 minutes. If it takes longer, the VolumeAttachment names"
+                            + " force-detaches it after 6 minutes. If it takes longer, the VolumeAttachment names"
                             + " the node: once that is powered off, taint it with node.kubernetes.io/out-of-service"));
 
     private Refusals() {}
 
-    /** Empty for a message that is not known. */
+    /** Empty for an unknown message. */
     static String why(String message) {
         for (Meaning meaning : MEANINGS) {
             if (meaning.words().matcher(message).find()) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.doctor;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.doctor.Reason.Kind;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -9,15 +10,15 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Pods that the set does not make, or does not replace. */
+/** Pods that the StatefulSet controller does not create or update. */
 final class RolloutReasons {
     private static final String FORCED =
             "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#forced-rollback";
 
-    /** Minutes after which servers that wait for nobody are ready. */
+    /** The minutes in which a server normally becomes ready, unless it waits for its peers. */
     private static final int USUAL_START = 10;
 
-    /** What Kubernetes says of every new claim until its volume is made. */
+    /** Kubernetes reports this for every new PVC until its volume is provisioned. */
     private static final Pattern NEW_VOLUME =
             Pattern.compile("(?i)waiting for a volume to be created|unbound immediate PersistentVolumeClaims");
 
@@ -41,7 +42,7 @@ final class RolloutReasons {
         return reasons;
     }
 
-    /** Kubernetes says at the set why it cannot make a pod. */
+    /** The StatefulSet's events say why a pod cannot be created. */
     private static void missing(Members members, List<Reason> reasons) {
         boolean seesPods = members.live().sees("Pod");
         long missing = (long) members.set().replicas()
@@ -55,7 +56,7 @@ final class RolloutReasons {
         if (missing > 0 && !waits && (seesPods || !said.isEmpty())) {
             reasons.add(members.reason(
                     said.isEmpty() ? Kind.WAITS : Kind.CAUSE,
-                    missing + " of " + members.set().replicas() + " pods are not there"
+                    missing + " of " + Counts.of(members.set().replicas(), "pod") + (missing == 1 ? " is" : " are") + " missing"
                             + (said.isEmpty() ? "" : ": " + said),
                     Refusals.why(said),
                     "describe",
@@ -86,7 +87,7 @@ final class RolloutReasons {
     }
 
     /**
-     * The same reason, with the pods that the set does not make because of it. A pod that has just started may well become
+     * Adds to the reason that this pod blocks the creation of later pods. A pod that has just started may still become
      * ready without them.
      */
     static Reason holdsUp(Members members, Pod pod, Reason reason) {
@@ -106,10 +107,10 @@ final class RolloutReasons {
                 Kind.WAITS,
                 pod,
                 reason.what(),
-                "the set makes the other " + (missing == 1 ? "pod" : missing + " pods")
-                        + " only when this one is ready, and it may wait for " + (missing == 1 ? "it" : "them")
+                "the StatefulSet creates the other " + (missing == 1 ? "pod" : missing + " pods")
+                        + " only when this one is ready, but this one may be waiting for " + (missing == 1 ? "it" : "them")
                         + ". Set podManagementPolicy: Parallel in"
-                        + " its manifest, delete the set without its pods, and apply it again",
+                        + " the manifest, delete the StatefulSet without its pods, and apply it again",
                 "delete",
                 "statefulset",
                 members.set().name(),
@@ -119,12 +120,13 @@ final class RolloutReasons {
     private static void old(Members members, Evidence evidence, List<Pod> old, List<Reason> reasons) {
         List<Pod> waiting =
                 members.pods().stream().filter(pod -> !pod.isReady()).toList();
-        String count = old.size() + " of " + members.set().replicas() + " pods";
+        String outdated = old.size() + " of " + Counts.of(members.set().replicas(), "pod")
+                + (old.size() == 1 ? " runs" : " run") + " an old revision";
         if (members.policy("spec", "updateStrategy", "type").equals("OnDelete")) {
             reasons.add(members.reason(
                     Kind.BESIDES,
-                    count + " do not have the last change",
-                    "with the update strategy OnDelete, a pod gets it when somebody deletes the pod",
+                    outdated,
+                    "with the update strategy OnDelete, a pod is updated only when you delete it",
                     "delete",
                     "pod",
                     old.get(old.size() - 1).name()));
@@ -133,9 +135,9 @@ final class RolloutReasons {
             if (!partition.isEmpty() && !partition.equals("0")) {
                 reasons.add(members.reason(
                         Kind.BESIDES,
-                        count + " do not have the last change",
+                        outdated,
                         "the update strategy has the partition " + partition
-                                + ", and pods below that number keep theirs",
+                                + ", and pods with a lower ordinal are not updated",
                         "get",
                         "statefulset",
                         members.set().name(),
@@ -150,8 +152,8 @@ final class RolloutReasons {
                 reasons.add(Members.reason(
                         Kind.CAUSE,
                         pod,
-                        "it does not have the last change, and gets it only when it is ready",
-                        "Kubernetes waits for each pod before it replaces one: " + FORCED,
+                        "it runs an old revision, and is updated only after it becomes ready",
+                        "Kubernetes waits until all pods are ready before it updates one: " + FORCED,
                         "delete",
                         "pod",
                         pod.name()));
@@ -164,8 +166,8 @@ final class RolloutReasons {
                             && !NEW_VOLUME.matcher(reason.what()).find());
             reasons.add(members.reason(
                     Kind.FOLLOWS,
-                    "the update " + (isStuck ? "stands still: " : "waits: ") + count + " do not have the last change",
-                    "Kubernetes waits for each pod before it replaces the next",
+                    "the rolling update " + (isStuck ? "is stuck: " : "is waiting: ") + outdated,
+                    "Kubernetes waits until each pod is ready before it updates the next",
                     "rollout",
                     "status",
                     "statefulset/" + members.set().name()));

@@ -60,8 +60,8 @@ final class Selections {
     }
 
     /**
-     * The Services that select the set's pods, those that select nothing and miss them by one label, and those without a selector
-     * that are named after it.
+     * The Services that select the StatefulSet's pods, those that select nothing and miss them by one label, and those without a
+     * selector that are named after it.
      */
     List<Backends> services(Workload set) {
         return services.getOrDefault(set.document(), List.of());
@@ -94,7 +94,7 @@ final class Selections {
         return near.stream().distinct().toList();
     }
 
-    /** The set {@code db} for the Service {@code db} or {@code db-read}, if its pods have these labels, which may be none. */
+    /** The StatefulSet {@code db} for the Service {@code db} or {@code db-read}, if its pods have these labels, which may be none. */
     private List<Document> namesake(Document service, Map<String, String> labels) {
         String name = service.name();
         for (int end = name.length(); end > 0; end = name.lastIndexOf('-', end - 1)) {

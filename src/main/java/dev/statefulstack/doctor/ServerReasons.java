@@ -42,7 +42,7 @@ final class ServerReasons {
                 reasons.add(new Reason(
                         Kind.WAITS,
                         answer.question().pod(),
-                        "it does not answer in time, so its server or its disk may hang",
+                        "the diagnostic command timed out, so the server or its disk may be hung",
                         "if it is only slow, raise --timeout",
                         answer.question().command()));
             }

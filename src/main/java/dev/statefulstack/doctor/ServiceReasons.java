@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What clients and the people who drain nodes notice. */
+/** Problems of client Services and PodDisruptionBudgets. */
 final class ServiceReasons {
     /** Values of the labels that a failover manager puts on running pods. */
     private static final Pattern PRIMARY = Pattern.compile("primary|master|leader");
@@ -50,7 +50,7 @@ final class ServiceReasons {
         return reasons;
     }
 
-    /** The pods of other sets may be behind the Service too, so its endpoints decide where they can be seen. */
+    /** The Service may also select pods of other StatefulSets, so its endpoints decide if they are readable. */
     private void addTo(List<Reason> reasons) {
         if (live.sees("EndpointSlice") && live.hasReadyEndpoint(service.document())) {
             unlisted(reasons);
@@ -63,7 +63,7 @@ final class ServiceReasons {
     }
 
     private void unlisted(List<Reason> reasons) {
-        // A Service may be for one pod of a large set, or for the pods of many sets.
+        // A Service may select one pod of a large StatefulSet, or the pods of many.
         for (Pod pod : backends.pods().size() < members.pods().size() ? backends.pods() : members.pods()) {
             long since = pod.readinessChanged();
             if (pod.isReady()
@@ -73,7 +73,7 @@ final class ServiceReasons {
                     && live.now() - since > SYNC_DELAY
                     && pod.hasLabels(service.selector())
                     && live.endpoints(service.document(), pod).stream().noneMatch(Endpoint::isReady)) {
-                String what = "it is ready, and no endpoint of the Service " + service.name() + ", which selects it";
+                String what = "it is ready, but is not an endpoint of the Service " + service.name() + ", which selects it";
                 reasons.add(Members.reason(Kind.BESIDES, pod, what, "it gets no requests", endpointSlices()));
             }
         }
@@ -85,8 +85,8 @@ final class ServiceReasons {
         }
         return noAnswer(
                 members.ready() == 0 ? Kind.FOLLOWS : Kind.WAITS,
-                "it has no selector, and no program has given it an endpoint",
-                "a failover manager such as Patroni does that when a member becomes the primary, so there may be none",
+                "it has no selector and no endpoints",
+                "a failover manager such as Patroni points it at the primary, so there may be no primary",
                 logs());
     }
 
@@ -100,7 +100,7 @@ final class ServiceReasons {
         }
         if (backends.ready() > 0) {
             return live.sees("EndpointSlice")
-                    ? noAnswer(Kind.CAUSE, "it selects ready pods, and has no endpoints", "", endpointSlices())
+                    ? noAnswer(Kind.CAUSE, "it selects ready pods, but has no endpoints", "", endpointSlices())
                     : null;
         }
         if (!backends.pods().isEmpty() || isOfTemplate) {
@@ -126,9 +126,9 @@ final class ServiceReasons {
         }
         return members.reason(
                 Kind.CAUSE,
-                "the Service " + service.name() + " selects no pod: it looks for " + service.selector()
-                        + ", and the pods are labelled " + members.set().podLabels(),
-                "its clients get no answer",
+                "the Service " + service.name() + " selects no pod: its selector is " + service.selector()
+                        + ", but the pods have the labels " + members.set().podLabels(),
+                "its clients cannot connect",
                 "get",
                 "service",
                 service.name(),
@@ -142,7 +142,7 @@ final class ServiceReasons {
 
     private Reason noAnswer(Kind kind, String because, String why, String... next) {
         return members.reason(
-                kind, "clients of the Service " + service.name() + " get no answer: " + because, why, next);
+                kind, "clients of the Service " + service.name() + " cannot connect: " + because, why, next);
     }
 
     private String[] logs() {
@@ -153,7 +153,7 @@ final class ServiceReasons {
         return new String[] {"get", "endpointslices", "-l", "kubernetes.io/service-name=" + service.name()};
     }
 
-    /** While a pod is replaced, a budget that lets one go lets no other go, whichever set the pod belongs to. */
+    /** While any pod that a PodDisruptionBudget covers is being replaced, it is normal that no disruption is allowed. */
     private static void budget(Members members, Document budget, List<Reason> reasons) {
         boolean isFull = Nodes.integer(budget.root(), 0, "status", "currentHealthy")
                 >= Nodes.integer(budget.root(), 0, "status", "expectedPods");
@@ -162,8 +162,8 @@ final class ServiceReasons {
         }
         reasons.add(members.reason(
                 members.isWhole() ? Kind.BESIDES : Kind.FOLLOWS,
-                "the budget " + budget.name() + " lets no pod go"
-                        + (members.isWhole() ? ", although all are ready" : " until more are ready"),
+                "the PodDisruptionBudget " + budget.name() + " blocks evictions"
+                        + (members.isWhole() ? ", although all pods are ready" : " until more pods are ready"),
                 "nodes cannot be drained",
                 "describe",
                 "pdb",

@@ -22,15 +22,15 @@ final class SpaceReasons {
     private static final Pattern NO_SPACE =
             Pattern.compile("No space left on device|Disk quota exceeded|\\benospc\\b", Pattern.CASE_INSENSITIVE);
 
-    /** The kernel has the same error for things that are no volume. */
+    /** The kernel returns the same error for resources other than volumes. */
     private static final Pattern NO_VOLUME = Pattern.compile("(?i)shared memory|semaphore|inotify|file watcher");
 
     private static final List<Mount> SCRATCH = List.of(new Mount("/tmp", ""), new Mount("/dev/shm", ""));
 
     private static final String ENLARGE =
-            "enlarge it: raise .storage(...) in the stack, or the size in volumeClaimTemplates,"
+            "expand it: raise .storage(...) in the stack, or the size in volumeClaimTemplates,"
                     + " and follow the steps of statefulstack plan. The StorageClass needs allowVolumeExpansion: true."
-                    + " Leave the server's files alone: it may need every one of them";
+                    + " Do not delete the server's files: it may need every one of them";
 
     private final Pod pod;
     private final Evidence evidence;
@@ -77,7 +77,7 @@ final class SpaceReasons {
         }
     }
 
-    /** A system may refuse writes while {@code df} still shows room. */
+    /** A system may reject writes while {@code df} still shows free space. */
     private void reported(Observation seen) {
         List<String> claims = claims(seen.container(), seen.text());
         if (claims.isEmpty()) {
@@ -103,9 +103,9 @@ final class SpaceReasons {
         } else if (!tight.isEmpty()) {
             full(tight, said, "");
         } else if (noSpace(evidence.justLogged(pod, container)) != null) {
-            full(claims, said, "df shows room, so it may lack inodes or have a quota");
+            full(claims, said, "df shows free space, so the volume may be out of inodes or have a quota");
         } else if (running != null && !pod.isReady()) {
-            String what = "the volume " + claims.get(0) + " had no space, and has room again; " + said;
+            String what = "the volume " + claims.get(0) + " was full, but has free space again; " + said;
             reasonByVolume.putIfAbsent(claims.get(0), new Reason(Kind.WAITS, pod.name(), what, "", command));
         }
     }
@@ -121,7 +121,7 @@ final class SpaceReasons {
         return space != null && !space.isFull();
     }
 
-    /** The PVCs that a message can be about: that of the path in it, or else all of the container. */
+    /** The PVCs that a message can refer to: the one mounted at the path in it, or else all of the container's. */
     private List<String> claims(String container, String message) {
         List<Mount> mounts = new ArrayList<>(pod.mounts(container));
         mounts.addAll(SCRATCH);
@@ -153,7 +153,7 @@ final class SpaceReasons {
                 new Reason(
                         pod.isReady() ? Kind.BESIDES : Kind.CAUSE,
                         pod.name(),
-                        "it has run out of space, and not on a PVC: " + proof,
+                        "it has run out of space outside its PVCs: " + proof,
                         "an emptyDir is limited by its sizeLimit and by the node's disk; /dev/shm has 64 MiB unless an"
                                 + " emptyDir with medium: Memory is mounted there",
                         command));
