@@ -3,7 +3,7 @@
 //     --from-literal=replication-password="$(openssl rand -hex 16)" --from-literal=password="$(openssl rand -hex 16)"
 //   mvn -q compile exec:java -Dexec.args="run examples/postgresql.jsh"
 
-emit(StatefulStack.postgresql("shop").namespace("production").replicas(3).noLostWrites());
+emit(StatefulStack.postgresql("shop").namespace("production").replicas(3).synchronousReplication());
 
 // "run" passes over it; the jshell tool would wait for more.
 /exit

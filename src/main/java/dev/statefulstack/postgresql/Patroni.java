@@ -66,7 +66,7 @@ public final class Patroni {
                     "the volume holds another database than the one that Patroni's store knows, and may be its only copy. Keep it,"
                             + " and do not run patronictl reinit. 'Most disks are lost' on the page of day-2 operations shows how"
                             + " to return to it"))
-            .beginning("", ".noLostWrites()")
+            .beginning("", ".synchronousReplication()")
             .check(new PatroniCheck());
 
     private Patroni() {}

@@ -68,10 +68,10 @@ final class PostgreSqlChecks extends ChecksBase {
     void run() {
         options.given(PostgreSqlStack.CONFIG).forEach(this::parameter);
         databases();
-        if (options.find(PostgreSqlStack.NO_LOST_WRITES) != null && settings.replicas() < 3) {
+        if (options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null && settings.replicas() < 3) {
             add(
                     TOO_FEW,
-                    options.setting(PostgreSqlStack.NO_LOST_WRITES),
+                    options.setting(PostgreSqlStack.SYNCHRONOUS_REPLICATION),
                     settings.replicas() == 2
                             ? "with two members, writes stop whenever one of them restarts"
                             : "there is no replica",
@@ -119,7 +119,7 @@ final class PostgreSqlChecks extends ChecksBase {
                     key + " is set by the stack or by Patroni",
                     key.startsWith("ssl")
                             ? "call .tls(secret)"
-                            : key.startsWith("sync") ? "call .noLostWrites()" : "leave it out");
+                            : key.startsWith("sync") ? "call .synchronousReplication()" : "leave it out");
         } else if (key.matches(FOUNDING)) {
             add(
                     ILLEGAL,
@@ -146,8 +146,8 @@ final class PostgreSqlChecks extends ChecksBase {
             add(ILLEGAL, line, "replicas cannot follow with '" + value + "'", "write replica or logical");
         } else if (key.matches("synchronous_commit|fsync")
                 && value.matches("(?i)off|false|no|0|local|remote_write")
-                && options.find(PostgreSqlStack.NO_LOST_WRITES) != null) {
-            add(UNSAFE, line, "it undoes .noLostWrites()", "leave one of both out");
+                && options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null) {
+            add(UNSAFE, line, "it undoes .synchronousReplication()", "leave one of both out");
         } else if (key.equals("shared_buffers")
                 && value.matches("[0-9]{1,6}[MG]B")
                 && Long.parseLong(value.replaceAll("\\D", "")) << (value.endsWith("GB") ? 30 : 20) > memory() / 4 * 3) {

@@ -101,7 +101,7 @@ final class PostgreSqlConfig {
     }
 
     private Map<String, @Nullable Object> shared(Map<String, @Nullable String> parameters) {
-        boolean isSynchronous = options.find(PostgreSqlStack.NO_LOST_WRITES) != null;
+        boolean isSynchronous = options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null;
         Map<String, @Nullable Object> shared = Json.object("ttl", 30, "loop_wait", 5, "retry_timeout", 10);
         // Without it, the primary stops taking writes whenever the store is away.
         shared.put("failsafe_mode", true);

@@ -32,8 +32,8 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
                 parameter("LOG_TIMEZONE"),
                 parameter("LOG_LINE_PREFIX"),
                 new Word("POSTGRESQL_SHARED_PRELOAD_LIBRARIES", "", PostgreSqlImport::libraries),
-                Word.plain("POSTGRES_NUM_SYNCHRONOUS_REPLICAS", "noLostWrites").inChart("0"),
-                Word.plain("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "noLostWrites")
+                Word.plain("POSTGRES_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication").inChart("0"),
+                Word.plain("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication")
                         .inChart("0"),
                 new Word(
                         "POSTGRESQL_ENABLE_TLS",
@@ -183,7 +183,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
             calls.add("database", name, owner, key.secret(), key.key());
         });
         if (Nodes.text(file, "shared", "synchronous_mode_strict").equals("true")) {
-            calls.add("noLostWrites");
+            calls.add("synchronousReplication");
         }
         calls.note("your own parameters and lines of pg_hba in " + PostgreSqlConfig.FILE
                 + ": say them with .config(key, value) and .hba(line)");

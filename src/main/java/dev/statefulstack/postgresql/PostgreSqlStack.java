@@ -38,7 +38,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     static final Option<KeyValue> CONFIG = Option.of("config");
     static final Option<String> HBA = Option.of("hba");
     static final Option<Env.SecretKey> TLS = Option.of("tls");
-    static final Option<Boolean> NO_LOST_WRITES = Option.of("noLostWrites");
+    static final Option<Boolean> SYNCHRONOUS_REPLICATION = Option.of("synchronousReplication");
     static final Option<ClientView> ETCD = Option.of("leaderIn");
 
     private static final String OF_SUPERUSER = "the password of the superuser postgres";
@@ -110,11 +110,18 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     }
 
     /**
-     * Acknowledges a commit only when a replica has it on disk too, and promotes only a replica that has all commits. Writes
-     * wait while no replica runs. Default: asynchronous replication, where a failover can lose minutes of commits.
+     * Enables synchronous replication: a commit returns only after a standby has flushed it to disk, and a failover promotes
+     * only a standby that has every commit. Writes block while no standby is running. Default: asynchronous replication, where a
+     * failover can lose minutes of commits.
      */
+    public PostgreSqlStack synchronousReplication() {
+        return record(SYNCHRONOUS_REPLICATION, true);
+    }
+
+    /** @deprecated use {@link #synchronousReplication()}, which generates the same manifests */
+    @Deprecated
     public PostgreSqlStack noLostWrites() {
-        return record(NO_LOST_WRITES, true);
+        return record(SYNCHRONOUS_REPLICATION.called("noLostWrites"), true);
     }
 
     /**

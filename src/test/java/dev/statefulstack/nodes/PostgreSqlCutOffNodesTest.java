@@ -27,8 +27,8 @@ class PostgreSqlCutOffNodesTest {
     }
 
     @Test
-    void noLostWrites() throws IOException {
-        suffer(SHOP.noLostWrites(), UnaryOperator.identity());
+    void synchronousReplication() throws IOException {
+        suffer(SHOP.synchronousReplication(), UnaryOperator.identity());
     }
 
     private static void suffer(PostgreSqlStack stack, UnaryOperator<Scenario> promise) throws IOException {

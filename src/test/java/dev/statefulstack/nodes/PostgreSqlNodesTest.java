@@ -37,7 +37,7 @@ class PostgreSqlNodesTest {
             scenario.mayLoseWrites()
                     .update(
                             "an update",
-                            SHOP.noLostWrites().config("max_connections", "120").yaml());
+                            SHOP.synchronousReplication().config("max_connections", "120").yaml());
             scenario.eventually(
                     "the update counts",
                     () -> assertThat(
@@ -51,22 +51,22 @@ class PostgreSqlNodesTest {
 
     @Test
     @Tag("release")
-    void noLostWritesLosesNone() throws IOException {
+    void synchronousReplicationLosesNoWrites() throws IOException {
         try (Scenario scenario = new Scenario(SYSTEM)) {
-            PostgreSqlStack stack = SMALL.noLostWrites().config("max_connections", "120");
+            PostgreSqlStack stack = SMALL.synchronousReplication().config("max_connections", "120");
             PostgreSqlMembers members = PostgreSqlMembers.start(scenario, stack.yaml(), SHOP.clientView());
             scenario.loseDisk("shop-0");
             scenario.drainNodeOf(members.primary());
             scenario.update("an update", stack.config("work_mem", "7MB").yaml());
             assertThat(members.atPrimary("postgres", "SHOW work_mem")).isEqualTo("7MB");
-            scenario.update("a lower limit", SMALL.noLostWrites().yaml());
+            scenario.update("a lower limit", SMALL.synchronousReplication().yaml());
             for (int i = 0; i < 3; i++) {
                 assertThat(members.in("shop-" + i, "psql -Atc 'SHOW max_connections'"))
                         .isEqualTo("100");
             }
-            scenario.update("a fourth member", SMALL.noLostWrites().replicas(4).yaml());
+            scenario.update("a fourth member", SMALL.synchronousReplication().replicas(4).yaml());
             scenario.stage("a switchover", () -> members.handOverTo("shop-3"));
-            scenario.update("the primary leaves", SMALL.noLostWrites().yaml());
+            scenario.update("the primary leaves", SMALL.synchronousReplication().yaml());
         }
     }
 
@@ -74,7 +74,7 @@ class PostgreSqlNodesTest {
     @Tag("release")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario(SYSTEM)) {
-            PostgreSqlStack stack = SMALL.noLostWrites().storage("1Gi");
+            PostgreSqlStack stack = SMALL.synchronousReplication().storage("1Gi");
             Failures failures = new Failures(scenario, "shop");
             failures.useDisksThatCanFill("1Gi");
             PostgreSqlMembers members = PostgreSqlMembers.start(scenario, stack.yaml(), SHOP.clientView());

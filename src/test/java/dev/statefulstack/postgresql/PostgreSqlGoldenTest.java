@@ -29,7 +29,7 @@ public class PostgreSqlGoldenTest implements Golden.Cases {
                         .config("max_connections", "200")
                         .config("log_min_duration_statement", "500ms")
                         .hba("host orders reports all reject")
-                        .noLostWrites()
+                        .synchronousReplication()
                         .tls("shop-tls")
                         .certificateFrom(Issuer.named("company-ca")));
         stacks.put(

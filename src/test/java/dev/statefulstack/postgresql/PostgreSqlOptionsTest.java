@@ -31,8 +31,8 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.config("wal_level", "minimal"), "replica or logical"),
                 Arguments.of(SHOP.config("shared_buffers", "2GB"), "three quarters"),
                 Arguments.of(SHOP.memory("192Mi"), "512Mi"),
-                Arguments.of(SHOP.noLostWrites().config("synchronous_commit", "off"), "undoes"),
-                Arguments.of(SHOP.noLostWrites().replicas(2), "writes stop"),
+                Arguments.of(SHOP.synchronousReplication().config("synchronous_commit", "off"), "undoes"),
+                Arguments.of(SHOP.synchronousReplication().replicas(2), "writes stop"),
                 Arguments.of(SHOP.hba("host all all md5"), "address and method"),
                 Arguments.of(SHOP.hba("host all all all md5\nhost all all all trust"), "one line"),
                 Arguments.of(SHOP.hba("host all all 10.0.0.1 md5"), "no mask"),
@@ -52,6 +52,14 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.image("postgres:18.4"), "needs Patroni"),
                 Arguments.of(SHOP.image("timescale/timescaledb-ha:pg18"), "which version"),
                 Arguments.of(SHOP.image("example.com/patroni:14.9"), "older"));
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theDeprecatedNameOfSynchronousReplicationGeneratesTheSameManifests() {
+        assertThat(SHOP.noLostWrites().yaml())
+                .isEqualTo(SHOP.synchronousReplication().yaml())
+                .isNotEqualTo(SHOP.yaml());
     }
 
     @ParameterizedTest(name = "{1}")
