@@ -30,7 +30,7 @@ final class SpaceReasons {
     private static final String ENLARGE =
             "expand it: raise .storage(...) in the stack, or the size in volumeClaimTemplates,"
                     + " and follow the steps of statefulstack plan. The StorageClass needs allowVolumeExpansion: true."
-                    + " Do not delete the server's files: it may need every one of them";
+                    + " Keep the server's files: it may need every one of them";
 
     private final Pod pod;
     private final Evidence evidence;

@@ -41,16 +41,16 @@ class ConditionsTest {
         String panic = "PANIC:  could not write to file \"pg_wal/xlogtemp.61\": No space left on device\n";
         assertThat(state.log("shop-1", panic).diagnosis())
                 .contains("cause: pod shop-1: the volume data-shop-1 is full")
-                .contains("because of it:\n  - pod shop-2: it runs, and is not ready");
+                .contains("likely consequences:\n  - pod shop-2: it is running but not ready");
     }
 
     @Test
     void readyPodsWithoutAPrimaryAreNotHealthy() {
         String replicas = as("replica", ready(0) + ready(1) + ready(2));
         assertThat(diagnosis(replicas, service("db", "app: db, role: primary")))
-                .contains("cause: clients of the Service db get no answer: there is no primary");
+                .contains("cause: clients of the Service db cannot connect: there is no primary");
         assertThat(diagnosis(replicas, service("db", "")))
-                .contains("cause: clients of the Service db get no answer: it has no selector");
+                .contains("cause: clients of the Service db cannot connect: it has no selector");
         assertThat(diagnosis(replicas, service("db", "", 1), service("other", "")))
                 .hasLineCount(1);
     }
@@ -60,7 +60,7 @@ class ConditionsTest {
         String primary = as("primary", ready(0)) + service("db-read", "app: db, role: replica");
         for (String others : List.of(waiting(1) + waiting(2), as("replica", waiting(1) + waiting(2)))) {
             assertThat(diagnosis(primary, others))
-                    .contains("cause: pods db-1, db-2: ", "because of it:\n  - clients of the Service db-read");
+                    .contains("cause: pods db-1, db-2: ", "likely consequences:\n  - clients of the Service db-read");
         }
     }
 
@@ -70,20 +70,20 @@ class ConditionsTest {
         assertThat(diagnosis(pods, service("db-read", "app: db, role: replica", 1, 2)))
                 .hasLineCount(1);
         assertThat(diagnosis(pods, service("db-read", "app: db, role: replica", 1)))
-                .contains("cause: pod db-2: it is ready, and no endpoint of the Service db-read");
+                .contains("cause: pod db-2: it is ready, but is not an endpoint of the Service db-read");
         assertThat(diagnosis(pods, service("db-read", "app: db, role: replica")))
-                .contains("cause: clients of the Service db-read get no answer: it selects ready pods");
+                .contains("cause: clients of the Service db-read cannot connect: it selects ready pods");
     }
 
     @Test
     void aContainerThatHasRunForMinutesDoesNotCrash() {
         String others = ready(1) + ready(2) + event("db-0", "BackOff", "09:49:10", "restarting");
         assertThat(diagnosis(restarted("False", "09:51:00", "09:51:30", "09:52:00"), others))
-                .contains("cause: pod db-0: it runs, and is not ready");
+                .contains("cause: pod db-0: it is running but not ready");
         assertThat(diagnosis(restarted("True", "09:40:00", "09:49:00", "09:49:55"), others))
                 .hasLineCount(1);
         assertThat(diagnosis(restarted("False", "09:59:00", "09:59:30", "09:59:50"), others))
-                .contains("ends again and again");
+                .contains("keeps exiting");
     }
 
     @Test
@@ -93,7 +93,7 @@ class ConditionsTest {
                 + event("db-0", "Killing", "09:59:20", "Container db failed liveness probe, will be restarted")
                 + event("db-0", "Unhealthy", "09:59:20", "Liveness probe failed: command timed out");
         assertThat(diagnosis(restarted("False", "09:58:50", "09:59:30", "09:59:31"), others))
-                .contains("give it a startupProbe")
+                .contains("add a startupProbe")
                 .doesNotContain("volume");
         assertThat(diagnosis(restarted("False", "06:29:30", "09:59:30", "09:59:31"), others))
                 .contains("ran for 210 minutes", "timeoutSeconds")
@@ -106,10 +106,10 @@ class ConditionsTest {
     @Test
     void outdatedEventsAreNoCause() {
         String deleted = failedCreate("create Pod db-1 in StatefulSet db failed error: pvc data-db-1 is being deleted");
-        assertThat(diagnosis(ready(0), crashing(1), deleted)).contains("cause: pod db-1: the container db ends");
-        assertThat(diagnosis(ready(0), ready(2), deleted)).doesNotContain("being deleted");
+        assertThat(diagnosis(ready(0), crashing(1), deleted)).contains("cause: pod db-1: the container db keeps exiting");
+        assertThat(diagnosis(ready(0), ready(2), deleted)).doesNotContain("being deleted", "terminating");
         assertThat(diagnosis(ready(0), ready(2), waiting(1), event("db-1", "Evicted", "09:10:00", "low on memory")))
-                .contains("cause: pod db-1: it runs, and is not ready");
+                .contains("cause: pod db-1: it is running but not ready");
         assertThat(diagnosis(ready(0), ready(2), waiting(1), event("db-1", "Unhealthy", "09:10:00", "refused")))
                 .doesNotContain("refused");
     }
@@ -133,7 +133,7 @@ class ConditionsTest {
         Doctor doctor = new Doctor(Snapshot.ofText("file", state).documents(), List.of("pods"), Systems.diagnostics());
         assertThat(doctor.report(List.of(), List.of()).text())
                 .contains(
-                        "cause: 3 of 3 pods are not there: create Pod db-0",
+                        "cause: 3 of 3 pods are missing: create Pod db-0",
                         "OpenShift",
                         "remove fsGroup, runAsUser\n");
     }

@@ -122,7 +122,7 @@ class DoctorTest {
                 ---
                 """;
         assertThat(examine(SET, REST, typo, ready(0), ready(1)))
-                .contains("cause: the Service db-clients selects no pod: it looks for {app=db, tier=typo}");
+                .contains("cause: the Service db-clients selects no pod: its selector is {app=db, tier=typo}");
     }
 
     private static String otherSet(String name, int replicas) {
@@ -161,7 +161,7 @@ class DoctorTest {
                 status: {phase: Running}
                 ---
                 """;
-        assertThat(examine(SET, REST, ready(0), ready(1), orphan)).contains("pod old-0: its StatefulSet is not there");
+        assertThat(examine(SET, REST, ready(0), ready(1), orphan)).contains("pod old-0: its StatefulSet does not exist");
     }
 
     @Test
@@ -179,11 +179,11 @@ class DoctorTest {
                 event("PersistentVolumeClaim", "data-db-1", "ProvisioningFailed", "storageclass \"fast\" not found");
         assertThat(examine(SET, REST, waits(0), claim, said)).isEqualTo("""
                         StatefulSet production/db: 0 of 2 pods are ready
-                          cause: pod db-1: its claim data has no volume: storageclass "fast" not found
-                          why:   a pod starts only when all its claims have volumes
-                          most likely because of it:
-                          - pod db-0: it runs, and is not ready
-                          - clients of the Service db get no answer: no pod behind it is ready
+                          cause: pod db-1: its PVC data is not bound: storageclass "fast" not found
+                          why:   a pod starts only when all its PVCs are bound to volumes
+                          likely consequences:
+                          - pod db-0: it is running but not ready
+                          - clients of the Service db cannot connect: no pod behind it is ready
                           next:  kubectl -n production describe pvc data-db-1
                         """);
     }
@@ -194,7 +194,7 @@ class DoctorTest {
                 + " Error, exitCode: 1, message: \"%s\"}}";
         assertThat(examine(
                         SET, REST, ready(0), container(1, crash.formatted("disk \\aful\\n\\tat a.B.c(B.java:1)\\n"))))
-                .contains("Error, exit code 1, 9 restarts; it said: disk \\u0007ful\n")
+                .contains("Error, exit code 1, 9 restarts; its log says: disk \\u0007ful\n")
                 .contains("next:  kubectl -n production logs db-1");
         assertThat(examine(
                         SET.replace("status: {", "status: {readyReplicas: 2, "),
@@ -202,8 +202,8 @@ class DoctorTest {
                         ready(0),
                         container(1, crash.formatted("member 9b35 has already been bootstrapped"))))
                 .contains(
-                        "cause: pod db-1: the container db ends",
-                        "it said: member 9b35 has already been bootstrapped\n")
+                        "cause: pod db-1: the container db keeps exiting",
+                        "its log says: member 9b35 has already been bootstrapped\n")
                 .contains("why:   the cluster still counts this member, whose data is gone.")
                 .contains("next:  kubectl -n production exec db-0 -c db -- etcdctl member list\n");
     }
@@ -218,7 +218,7 @@ class DoctorTest {
                                 1,
                                 "state: {terminated: {reason: Completed, exitCode: 0}}, lastState: {terminated: {reason:"
                                         + " Error, exitCode: 1}}")))
-                .doesNotContain("again and again");
+                .doesNotContain("keeps exiting", "keeps restarting");
     }
 
     @Test
@@ -230,21 +230,21 @@ class DoctorTest {
                 "restartCount: 7, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {reason:"
                         + " OOMKilled, exitCode: 137}}";
         assertThat(examine(SET, REST, ready(0), container(1, killed)))
-                .contains("ends again and again: OOMKilled, exit code 137, 7 restarts", "more memory than its limit")
+                .contains("keeps exiting: OOMKilled, exit code 137, 7 restarts", "more memory than its limit")
                 .contains("next:  kubectl -n production logs db-1 -c db --previous --tail=50");
         // Between two ends it is ready for a moment.
         String between = container(1, "lastState: {terminated: {reason: Error, exitCode: 1}}, state: {running: {}}")
                 .replace("status: \"False\"", "status: \"True\"");
         assertThat(examine(SET, REST, ready(0), between)).hasLineCount(1);
         assertThat(examine(SET, REST, ready(0), between, event("Pod", "db-1", "BackOff", "restarting")))
-                .contains("ends again and again: Error, exit code 1");
+                .contains("keeps exiting: Error, exit code 1");
         assertThat(examine(
                         SET,
                         REST,
                         ready(0),
                         container(1, "state: {waiting: {reason: ContainerCreating}}"),
                         event("Pod", "db-1", "FailedMount", "secret \"db\" not found")))
-                .contains("cause: pod db-1: it is not created: secret \"db\" not found");
+                .contains("cause: pod db-1: its containers cannot be created: secret \"db\" not found");
     }
 
     /** The event of its restarts stays for an hour. */
@@ -258,7 +258,7 @@ class DoctorTest {
         String backOff = event("Pod", "db-1", "BackOff", "restarting");
         assertThat(examine(SET, REST, ready(0), pod, backOff)).hasLineCount(1);
         assertThat(examine(SET, REST, ready(0), pod.replace("10:02:30", "10:02:10"), backOff))
-                .contains("ends again and again");
+                .contains("keeps exiting");
     }
 
     @Test
@@ -266,63 +266,63 @@ class DoctorTest {
         String asked = event(
                 "PersistentVolumeClaim", "data-db-1", "ExternalProvisioning", "Waiting for a volume to be created");
         assertThat(examine(SET, REST, pod(0, "r1", "True", "]"), waits(1).replace("Bound", "Pending"), asked))
-                .contains("has no volume", "- the update waits: ");
+                .contains("is not bound", "- the rolling update is waiting: ");
     }
 
     @Test
     void nodesTakeNoPodOrThrowItOut() {
         String pending = pod(1, "r2", "False", "}, {type: PodScheduled, status: \"False\", message: no memory}]")
                 .replace("\"False\"}}", "\"False\"}");
-        assertThat(examine(SET, REST, ready(0), pending)).contains("cause: pod db-1: no node takes it: no memory");
+        assertThat(examine(SET, REST, ready(0), pending)).contains("cause: pod db-1: it cannot be scheduled: no memory");
         String evicted = event("Pod", "db-1", "Evicted", "The node was low on resource: memory.");
         assertThat(examine(SET, REST, ready(0), ready(1), evicted))
-                .contains("cause: pod db-1: a node has thrown it out: The node was low on resource: memory.");
+                .contains("cause: pod db-1: it was evicted: The node was low on resource: memory.");
         assertThat(examine(SET, REST, ready(0), waits(1), event("Pod", "db-1", "NodeNotReady", "Node is not ready")))
-                .contains("does not answer");
+                .contains("is unreachable");
     }
 
     @Test
     void membersNeedTheirNames() {
         assertThat(examine(SET, REST.replace("name: db-headless,", "name: db-peers,"), ready(0), ready(1)))
-                .contains("cause: the Service db-headless is not there");
+                .contains("cause: the Service db-headless does not exist");
         assertThat(examine(SET, REST.replace("clusterIP: None", "clusterIP: 10.0.0.8"), ready(0), ready(1)))
-                .contains("cause: the Service db-headless is not headless: it has the address 10.0.0.8");
+                .contains("cause: the Service db-headless is not headless: it has the cluster IP 10.0.0.8");
         assertThat(examine(SET, REST, ready(0), ready(1).replace("subdomain: db-headless", "subdomain: old")))
-                .contains("cause: pod db-1: its name in DNS is db-1.old, and the others look for db-1.db-headless");
+                .contains("cause: pod db-1: its DNS name is db-1.old, but its peers look up db-1.db-headless");
         assertThat(examine(SET, REST, ready(0), ready(1).replace("podIP: 10.1.0.1", "podIP: 10.1.0.9")))
-                .contains("selects it, and has no endpoint with its address 10.1.0.9");
+                .contains("selects it, but has no endpoint with its address 10.1.0.9");
         assertThat(examine(SET, REST.replace("publishNotReadyAddresses: true, ", ""), waits(0), waits(1)))
-                .contains("cause: the Service db-headless gives no names to pods that are not ready");
+                .contains("cause: the Service db-headless publishes no DNS records for pods that are not ready");
     }
 
     @Test
     void theClustersDnsIsACause() {
         assertThat(examine(SET, REST.replace("\"True\"", "\"False\""), ready(0), waits(1)))
-                .contains("cause: no server of the cluster's DNS is ready: pod coredns-0: it runs, and is not ready")
-                .contains("- pod db-1: it runs, and is not ready")
+                .contains("cause: no cluster DNS pod is ready: pod coredns-0: it is running but not ready")
+                .contains("- pod db-1: it is running but not ready")
                 .contains("next:  kubectl -n kube-system logs coredns-0 --all-containers --tail=50");
     }
 
     @Test
     void theControllerSaysWhyItMakesNoPod() {
         assertThat(examine(SET, REST, ready(0), event("StatefulSet", "db", "FailedCreate", "exceeded quota: small")))
-                .contains("cause: 1 of 2 pods are not there: exceeded quota: small");
+                .contains("cause: 1 of 2 pods is missing: exceeded quota: small");
     }
 
     @Test
     void updatesStandStill() {
         assertThat(examine(SET, REST, ready(0), pod(1, "r1", "False", "]")))
-                .contains("cause: pod db-1: it does not have the last change, and gets it only when it is ready")
+                .contains("cause: pod db-1: it runs an old revision, and is updated only after it becomes ready")
                 .contains("next:  kubectl -n production delete pod db-1");
         assertThat(examine(SET, REST, pod(0, "r1", "True", "]"), waits(1)))
-                .contains("cause: pod db-1: it runs, and is not ready")
-                .contains("- the update waits: 1 of 2 pods do not have the last change");
+                .contains("cause: pod db-1: it is running but not ready")
+                .contains("- the rolling update is waiting: 1 of 2 pods runs an old revision");
         String broken = container(1, "state: {waiting: {reason: ErrImagePull, message: not found}}");
         assertThat(examine(SET, REST, pod(0, "r1", "True", "]"), broken))
-                .contains("- the update stands still: 1 of 2 pods do not have the last change");
+                .contains("- the rolling update is stuck: 1 of 2 pods runs an old revision");
         String onDelete = SET.replace("  replicas", "  updateStrategy: {type: OnDelete}\n  replicas");
         assertThat(examine(onDelete, REST, ready(0), pod(1, "r1", "True", "]")))
-                .contains("cause: 1 of 2 pods do not have the last change");
+                .contains("cause: 1 of 2 pods runs an old revision");
     }
 
     /** As Kubernetes 1.37 shows them in a normal update. */
@@ -334,8 +334,8 @@ class DoctorTest {
         // Its server has ended with the number of the signal, and the pod is there for a moment more.
         for (String stage : List.of(leaves, leaves.replace("phase: Running", "phase: Failed"))) {
             assertThat(examine(SET, REST, pod(0, "r1", "True", "]"), stage))
-                    .contains("cause: pod db-1: it is being deleted")
-                    .doesNotContain("gets it only when it is ready", "stands still");
+                    .contains("cause: pod db-1: it is terminating")
+                    .doesNotContain("is updated only after it becomes ready", "is stuck");
         }
 
         String probe = "startupProbe: {failureThreshold: 180, periodSeconds: 10}";
@@ -345,11 +345,11 @@ class DoctorTest {
         assertThat(examine(SET, REST, pod(0, "r1", "True", "]"), starts, refused))
                 .contains("cause: pod db-1: it is starting, and may take 30 minutes: Startup probe failed: dial tcp its"
                         + " address:9092: refused\n")
-                .doesNotContain("stands still");
+                .doesNotContain("is stuck");
         assertThat(examine(SET, REST, ready(0), starts.replace("restartCount: 0", "restartCount: 1"), refused))
-                .contains("cause: pod db-1: it runs, and is not ready: Startup probe failed");
+                .contains("cause: pod db-1: it is running but not ready: Startup probe failed");
         assertThat(examine(SET, REST, ready(0), starts.replace("started: false", "started: true"), refused))
-                .contains("cause: pod db-1: it runs, and is not ready\n");
+                .contains("cause: pod db-1: it is running but not ready\n");
         assertThat(examine(SET, REST, ready(0), starts, event("Pod", "db-1", "Unhealthy", "Startup probe failed: ")))
                 .contains("may take 30 minutes: Startup probe failed\n");
     }
@@ -368,9 +368,9 @@ class DoctorTest {
         assertThat(examine(SET, REST, ready(0), ready(1), budget.formatted(1)))
                 .isEqualTo("StatefulSet production/db: 2 of 2 pods are ready\n");
         assertThat(examine(SET, REST, ready(0), ready(1), budget.formatted(2)))
-                .contains("cause: the budget db lets no pod go, although all are ready");
+                .contains("cause: the PodDisruptionBudget db blocks evictions, although all pods are ready");
         assertThat(examine(SET, REST, ready(0), waits(1), budget.formatted(1)))
-                .contains("- the budget db lets no pod go until more are ready");
+                .contains("- the PodDisruptionBudget db blocks evictions until more pods are ready");
     }
 
     @Test
@@ -383,7 +383,7 @@ class DoctorTest {
                         waits(1),
                         event("Pod", "db-0", "Unhealthy", said.formatted(0)),
                         event("Pod", "db-1", "Unhealthy", said.formatted(1))))
-                .contains("cause: pods db-0, db-1: it runs, and is not ready: Readiness probe failed: dial tcp its"
+                .contains("cause: pods db-0, db-1: it is running but not ready: Readiness probe failed: dial tcp its"
                         + " address:8080: refused\n");
     }
 
@@ -398,11 +398,11 @@ class DoctorTest {
         assertThat(examine(SET, REST, ready(0), creating, failed.replace("name: db-1}", "name: db-1, uid: old}")))
                 .contains("cause: pod db-1: it is starting\n");
         assertThat(examine(SET, REST, ready(0), creating, failed.replace("name: db-1}", "name: db-1, uid: new}")))
-                .contains("cause: pod db-1: it is not created: no network");
+                .contains("cause: pod db-1: its containers cannot be created: no network");
         String evicted = event("Pod", "db-1", "Evicted", "The node was low on resource: memory.");
         assertThat(examine(SET, REST, ready(0), creating, evicted.replace("name: db-1}", "name: db-1, uid: old}")))
                 .as("only the event tells of it")
-                .contains("a node has thrown it out");
+                .contains("it was evicted");
     }
 
     @Test
@@ -415,7 +415,7 @@ class DoctorTest {
                                 + "\n  containerStatuses")
                 .replace("phase: Running", "phase: Pending");
         assertThat(examine(SET, REST, ready(0), initializing, said))
-                .contains("cause: pod db-1: it is not created: secret \"db\" not found");
+                .contains("cause: pod db-1: its containers cannot be created: secret \"db\" not found");
         String mounted = initializing.replace(
                 "status: \"False\"}", "status: \"False\"}, {type: PodReadyToStartContainers, status: \"True\"}");
         assertThat(examine(SET, REST, ready(0), mounted, said))
@@ -427,9 +427,9 @@ class DoctorTest {
     void volumesThatDidNotGrowAreNamed() {
         String asked = "requests: {storage: 10Gi}";
         assertThat(examine(SET, REST, ready(0), ready(1).replace(asked, "requests: {storage: 20Gi}")))
-                .contains("cause: pod db-1: its claim data has 10Gi, not 20Gi");
+                .contains("cause: pod db-1: its PVC data has 10Gi, not the requested 20Gi");
         assertThat(examine(SET.replace(asked, "requests: {storage: 20Gi}"), REST, ready(0), ready(1)))
-                .contains("cause: pods db-0, db-1: its claim data asks for 10Gi, and the set for 20Gi")
+                .contains("cause: pods db-0, db-1: its PVC data requests 10Gi, but the volumeClaimTemplate requests 20Gi")
                 .contains("kubectl -n production patch pvc data-db-0 -p '{\"spec\":");
     }
 
@@ -458,7 +458,7 @@ class DoctorTest {
                 .contains("next:  kubectl -n production delete pod old-6fc-x2\n");
         assertThat(examine(SET, REST, ready(0), waiting, said, holder.replace("phase: Running", "phase: Succeeded")))
                 .as("a Job's pod has let it go")
-                .contains("by force after 6 minutes", "next:  kubectl -n production get volumeattachments\n");
+                .contains("force-detaches it after 6 minutes", "next:  kubectl -n production get volumeattachments\n");
     }
 
     @Test
@@ -467,7 +467,7 @@ class DoctorTest {
         String pending = pod(1, "r2", "False", ", {type: PodScheduled, status: \"False\", message: '" + message + "'}]")
                 .replace("storageClassName: fast", "storageClassName: fast, volumeName: pvc-1");
         assertThat(examine(SET, REST, ready(0), pending))
-                .contains("no node takes it: 0/3 nodes", "volumeBindingMode: WaitForFirstConsumer")
+                .contains("it cannot be scheduled: 0/3 nodes", "volumeBindingMode: WaitForFirstConsumer")
                 .contains("next:  kubectl -n production describe pv pvc-1\n");
     }
 
@@ -476,20 +476,20 @@ class DoctorTest {
         String small = ready(1).replace("requests: {storage: 10Gi}", "requests: {storage: 20Gi}");
         String external = event("PersistentVolumeClaim", "data-db-1", "ExternalExpanding", "waiting for a controller");
         assertThat(examine(SET, REST, ready(0), small, external))
-                .contains("has 10Gi, not 20Gi: no program enlarges volumes of the class fast\n")
+                .contains("has 10Gi, not the requested 20Gi: no controller expands volumes of the StorageClass fast\n")
                 .contains("next:  kubectl -n production get storageclass fast -o yaml\n");
         String begun = event("PersistentVolumeClaim", "data-db-1", "Resizing", "resizing volume");
         assertThat(examine(SET, REST, ready(0), small, external, begun))
                 .as("the driver has begun")
-                .doesNotContain("no program");
+                .doesNotContain("no controller");
         String grown = small.replace(
                 "capacity: {storage: 10Gi}",
                 "capacity: {storage: 10Gi}, conditions: [{type: FileSystemResizePending}]");
         assertThat(examine(SET, REST, ready(0), grown, external, begun))
-                .contains("the disk has grown, and its file system has not\n")
+                .contains("the volume is expanded, but its file system is not\n")
                 .contains("next:  kubectl -n production delete pod db-1\n");
         String failed = event("PersistentVolumeClaim", "data-db-1", "VolumeResizeFailed", "no quota");
-        assertThat(examine(SET, REST, ready(0), grown, failed)).contains("not 20Gi: no quota\n");
+        assertThat(examine(SET, REST, ready(0), grown, failed)).contains("not the requested 20Gi: no quota\n");
     }
 
     /** Each start in order begins like that, so only time tells them apart. */
@@ -501,8 +501,8 @@ class DoctorTest {
                 refused.replace("reason: Unhealthy", "reason: Unhealthy\nlastTimestamp: \"2026-12-21T10:11:00Z\"");
         String found = examine(SET, REST, first, late);
         assertThat(found)
-                .contains("cause: pod db-0: it runs, and is not ready: Readiness probe failed: no quorum\n")
-                .contains("why:   the set makes the other pod only when this one is ready, and it may wait for it.")
+                .contains("cause: pod db-0: it is running but not ready: Readiness probe failed: no quorum\n")
+                .contains("why:   the StatefulSet creates the other pod only when this one is ready, but this one may be waiting for it.")
                 .contains("next:  kubectl -n production delete statefulset db --cascade=orphan\n");
         assertThat(examine(SET, REST, first, late.replace("10:11", "10:09"), ""))
                 .doesNotContain("--cascade");
@@ -530,8 +530,8 @@ class DoctorTest {
         String quota = event("StatefulSet", "controller", "FailedCreate", "exceeded quota: small");
         assertThat(examine(SET, other, REST, ready(0), waits(1), quota))
                 .startsWith(
-                        "StatefulSet production/controller: 0 of 1 pods are ready\n  cause: 1 of 1 pods are not there")
-                .contains("cause: the StatefulSet production/controller of the same system does not work");
+                        "StatefulSet production/controller: 0 of 1 pods are ready\n  cause: 1 of 1 pod is missing")
+                .contains("cause: the StatefulSet production/controller of the same system is unhealthy");
     }
 
     @Test

@@ -63,7 +63,7 @@ class EvidenceTest {
                         .log("db-1", NO_SPACE + "INFO closing\n".repeat(60))
                         .diagnosis())
                 .contains("cause: pod db-1: the volume data-db-1 is full: its log says: ERROR cannot write /data/log")
-                .contains(".storage(...)", "statefulstack plan", "because of it:\n  - pod db-1: the container db ends")
+                .contains(".storage(...)", "statefulstack plan", "likely consequences:\n  - pod db-1: the container db keeps exiting")
                 .doesNotContain("delete");
     }
 
@@ -90,7 +90,7 @@ class EvidenceTest {
         assertThat(state.log("db-0", at("09:59:50") + " " + NO_SPACE).diagnosis())
                 .doesNotContain("cause:");
         assertThat(state.log("db-0", at("10:00:01") + " " + NO_SPACE).diagnosis())
-                .contains("may lack inodes");
+                .contains("may be out of inodes");
 
         String recovered = pod(
                 0,
@@ -108,7 +108,7 @@ class EvidenceTest {
             assertThat(of(crashing(0), ready(1), ready(2))
                             .log("db-0", place + ": No space left on device")
                             .diagnosis())
-                    .contains("cause: pod db-0: it has run out of space, and not on a PVC");
+                    .contains("cause: pod db-0: it has run out of space outside its PVCs");
         }
     }
 
@@ -129,8 +129,8 @@ class EvidenceTest {
                         .log("db-2", "file is damaged\n")
                         .diagnosis())
                 .contains("cause: 2 of 3 members are empty (db-0, db-1), and db-2 has the data\n")
-                .contains("- pod db-0: it runs, and is not ready: " + GATE)
-                .doesNotContain("delete", "also wrong")
+                .contains("- pod db-0: it is running but not ready: " + GATE)
+                .doesNotContain("delete", "other problems")
                 .contains("""
                           recover: rebuild the cluster from db-2
                             kubectl -n production exec db-2 -c db -- promote
@@ -145,7 +145,7 @@ class EvidenceTest {
                         .log("db-1", "no data yet")
                         .answer("db-2", "position", "7")
                         .diagnosis())
-                .contains("db-2 has the data: at 7", "by themselves")
+                .contains("db-2 has the data: at 7", "copy the data automatically")
                 .doesNotContain("recover:");
     }
 

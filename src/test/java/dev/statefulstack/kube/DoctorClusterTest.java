@@ -97,14 +97,14 @@ class DoctorClusterTest {
         kubectl(namespace, "patch service db-headless -p '{\"spec\":{\"selector\":{\"app\":\"other\"}}}'");
         awaitCause(namespace, "the Service db-headless selects {");
         kubectl(namespace, "delete service db-headless");
-        awaitCause(namespace, "the Service db-headless is not there");
+        awaitCause(namespace, "the Service db-headless does not exist");
         kubectl(namespace, "create service clusterip db-headless --tcp=5000");
-        awaitCause(namespace, "the Service db-headless is not headless: it has the address 10.");
+        awaitCause(namespace, "the Service db-headless is not headless: it has the cluster IP 10.");
 
         kubectl(
                 "kube-system",
                 "run coredns --image=x --labels=k8s-app=kube-dns --annotations=statefulstack.dev/ready-after=never");
-        awaitCause(namespace, "no server of the cluster's DNS is ready: pod coredns: it runs, and is not ready");
+        awaitCause(namespace, "no cluster DNS pod is ready: pod coredns: it is running but not ready");
         kubectl("kube-system", "delete pod coredns");
     }
 
@@ -115,12 +115,12 @@ class DoctorClusterTest {
         start(stack, namespace);
         awaitHealth(namespace);
         kubectl(namespace, "patch pdb db --type=merge -p '{\"spec\":{\"maxUnavailable\":0}}'");
-        awaitCause(namespace, "the budget db lets no pod go, although all are ready");
+        awaitCause(namespace, "the PodDisruptionBudget db blocks evictions, although all pods are ready");
 
         kubectl(namespace, "delete statefulset db --cascade=orphan");
         apply(stack.storage("2Gi"));
-        follow(awaitCause(namespace, "pods db-0, db-1: its claim data asks for 1Gi, and the set for 2Gi"));
-        follow(awaitCause(namespace, "pod db-1: its claim data asks for 1Gi, and the set for 2Gi"));
+        follow(awaitCause(namespace, "pods db-0, db-1: its PVC data requests 1Gi, but the volumeClaimTemplate requests 2Gi"));
+        follow(awaitCause(namespace, "pod db-1: its PVC data requests 1Gi, but the volumeClaimTemplate requests 2Gi"));
         awaitHealth(namespace);
     }
 
@@ -128,8 +128,8 @@ class DoctorClusterTest {
     void aClaimHasNoVolumeAndAQuotaForbidsPods() {
         String namespace = "doctor-missing";
         start(stack(namespace).storage("1Gi", "none"), namespace);
-        String said = awaitCause(namespace, "pods db-0, db-1: its claim data has no volume: storageclass");
-        assertThat(said).contains("\"none\" not found", "clients of the Service db get no answer");
+        String said = awaitCause(namespace, "pods db-0, db-1: its PVC data is not bound: storageclass");
+        assertThat(said).contains("\"none\" not found", "clients of the Service db cannot connect");
         assertThat(kubectl(namespace, "get pods -o jsonpath='{.items[*].status.phase}'"))
                 .isEqualTo("Pending Pending");
 
@@ -142,7 +142,7 @@ class DoctorClusterTest {
             return "";
         });
         apply(stack(namespace));
-        said = awaitCause(namespace, "1 of 2 pods are not there: Create Pod db-1 in StatefulSet db failed");
+        said = awaitCause(namespace, "1 of 2 pods is missing: Create Pod db-1 in StatefulSet db failed");
         assertThat(said).contains("exceeded quota: small");
     }
 
@@ -150,12 +150,12 @@ class DoctorClusterTest {
     void containersDoNotRun() {
         String namespace = "doctor-containers";
         start(held(stack(namespace)), namespace);
-        awaitCause(namespace, "pods db-0, db-1: it runs, and is not ready");
+        awaitCause(namespace, "pods db-0, db-1: it is running but not ready");
         status(namespace, "db-1", "\"waiting\":{\"reason\":\"ImagePullBackOff\",\"message\":\"no such image\"}");
         String said = awaitCause(namespace, "pod db-1: the container db cannot start: ImagePullBackOff: no such image");
-        assertThat(said).contains("most likely because of it:\n  - pod db-0: it runs, and is not ready");
+        assertThat(said).contains("likely consequences:\n  - pod db-0: it is running but not ready");
         status(namespace, "db-1", "\"waiting\":{\"reason\":\"CrashLoopBackOff\"}");
-        awaitCause(namespace, "pod db-1: the container db ends again and again: Error, exit code 1, 3 restarts");
+        awaitCause(namespace, "pod db-1: the container db keeps exiting: Error, exit code 1, 3 restarts");
     }
 
     private void status(String namespace, String pod, String state) {
@@ -175,10 +175,10 @@ class DoctorClusterTest {
         start(stack, namespace);
         awaitHealth(namespace);
         apply(held(stack));
-        String said = awaitCause(namespace, "pod db-1: it runs, and is not ready");
-        assertThat(said).contains("- the update waits: 1 of 2 pods do not have the last change");
+        String said = awaitCause(namespace, "pod db-1: it is running but not ready");
+        assertThat(said).contains("- the rolling update is waiting: 1 of 2 pods runs an old revision");
         apply(stack.env("TZ", "UTC"));
-        follow(awaitCause(namespace, "pod db-1: it does not have the last change, and gets it only when it is ready"));
+        follow(awaitCause(namespace, "pod db-1: it runs an old revision, and is updated only after it becomes ready"));
         awaitHealth(namespace);
     }
 

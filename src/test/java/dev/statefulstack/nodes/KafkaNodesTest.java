@@ -55,7 +55,7 @@ class KafkaNodesTest {
             scenario.type(Pages.block("upgrade", "kafka-features.sh"));
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             // The budget still covers the pod that leaves, whose StatefulSet is gone.
-            scenario.expecting("the budget kafka lets no pod go, although");
+            scenario.expecting("the PodDisruptionBudget kafka blocks evictions, although");
             scenario.update("three again", THREE.yaml());
             assertThat(client.insist("brokers", BOOTSTRAP).split(",")).hasSize(3);
             scenario.stage(

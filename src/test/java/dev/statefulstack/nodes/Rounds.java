@@ -24,13 +24,13 @@ import tools.jackson.databind.ObjectMapper;
 final class Rounds {
     /** What it may name as a cause, or as what follows from it, while all goes its normal way. */
     private static final String NORMAL =
-            "it is (starting|being deleted)|it runs, and is not ready|\\d of \\d pods are not there$"
-                    + "|its init container \\S+ has not ended|its claim \\S+ has no volume: Waiting for a volume"
-                    + "|no node takes it: .* unbound immediate PersistentVolumeClaims"
+            "it is (starting|terminating)|it is running but not ready|\\d of \\d pods? (is|are) missing$"
+                    + "|its init container \\S+ has not completed|its PVC \\S+ is not bound: Waiting for a volume"
+                    + "|it cannot be scheduled: .* unbound immediate PersistentVolumeClaims"
                     // Kubernetes deletes a claim only after its pod, and cannot make the next pod before.
                     + "|.*(pvc|persistentvolumeclaim) \\S+ is being deleted"
-                    + "|the update waits: |the budget \\S+ lets no pod go until more are ready"
-                    + "|clients of the Service \\S+ get no answer: |the StatefulSet \\S+ of the same system does not work";
+                    + "|the rolling update is waiting: |the PodDisruptionBudget \\S+ blocks evictions until more pods are ready"
+                    + "|clients of the Service \\S+ cannot connect: |the StatefulSet \\S+ of the same system is unhealthy";
 
     private static final Pattern REASON = Pattern.compile("(?m)^  (?:cause: |- )(?:pods? [^:]*: )?(.*)$");
     private static final ObjectMapper JSON = new ObjectMapper();

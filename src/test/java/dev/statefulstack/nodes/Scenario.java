@@ -196,7 +196,7 @@ public final class Scenario implements AutoCloseable {
 
     public void deleteByForce(String pod) {
         // The former server may still hold the lock of the data.
-        expecting("the container \\S+ ends again and again")
+        expecting("the container \\S+ keeps exiting")
                 .stage(
                         "a pod is deleted by force",
                         () -> type("kubectl -n production delete pod " + pod + " --force --grace-period=0"));
@@ -205,7 +205,7 @@ public final class Scenario implements AutoCloseable {
     public void drainNodeOf(String pod) {
         String node = type("kubectl -n production get pod " + pod + " -o jsonpath={.spec.nodeName}");
         // On a small machine the other nodes have no room, and the pod waits until its own is back.
-        expecting("no node takes it: .* unschedulable").stage("a node is drained", () -> {
+        expecting("it cannot be scheduled: .* unschedulable").stage("a node is drained", () -> {
             try {
                 type(Pages.block("day-2-operations", "kubectl drain").replace("NODE", node));
             } finally {
@@ -357,7 +357,7 @@ public final class Scenario implements AutoCloseable {
 
     private void askServers() {
         String report = statefulstack.run("doctor -n production --ask-servers --timeout=120");
-        assertThat(report).containsPattern("(?m)^asked: \\d+ questions in running pods; answers: [1-9]");
+        assertThat(report).containsPattern("(?m)^asked: \\d+ commands in running pods; answers: [1-9]");
         assertThat(report.lines().filter(line -> line.startsWith("  asked: ")))
                 .as(report)
                 .allMatch(line -> !unanswered.isEmpty()
