@@ -266,7 +266,7 @@ public final class CassandraChange implements SystemRules {
                     set.variable(CassandraPlanner.CONTAINER, CassandraConfig.SEEDS, before, after),
                     String.join(", ", fresh) + " among the seeds before the first start",
                     set.after().document().isGenerated()
-                            ? "keep the old list until they have joined: .foundingReplicas(n) with the number of"
+                            ? "keep the old list until they have joined: .initialReplicas(n) with the number of"
                                     + " the first"
                                     + " apply, or .laterRack(name)"
                             : "keep the old list until they have joined");

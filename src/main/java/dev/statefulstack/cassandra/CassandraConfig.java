@@ -66,7 +66,7 @@ final class CassandraConfig {
         String address = "every pod listens on its own address and tells it to the others";
         String ports = "the ports are 7000 and 9042, which Services, probes and policies name";
         String directories = "everything is below " + CassandraImage.DATA + " on the volume; call .storage(size)";
-        String seeds = "call .foundingReplicas(n) or .externalSeeds(names)";
+        String seeds = "call .initialReplicas(n) or .externalSeeds(names)";
         String snitch = "it is " + RACK_AWARE_SNITCH + ", without which data centre and rack mean nothing";
 
         COMPUTED.put("cluster_name", "call .clusterName(name)");

@@ -65,8 +65,14 @@ public final class CassandraStack extends StackBase<CassandraStack> {
      * <p>Seeds are chosen among these pods: of one rack the first one, from three pods on the first two; of several
      * racks the first pod of up to three racks, never all pods.
      */
-    public CassandraStack foundingReplicas(int replicas) {
+    public CassandraStack initialReplicas(int replicas) {
         return set(CassandraOptions.FOUNDING_REPLICAS, replicas);
+    }
+
+    /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
+    @Deprecated
+    public CassandraStack foundingReplicas(int replicas) {
+        return set(CassandraOptions.FOUNDING_REPLICAS.called("foundingReplicas"), replicas);
     }
 
     /** Sets the name of the cluster. Nodes with different names do not join each other. Default: the stack's name. */

@@ -17,19 +17,19 @@ public final class DataCenter {
     private final String name;
     private final List<Rack> racks;
     private final @Nullable Integer replicas;
-    private final @Nullable Integer foundingReplicas;
+    private final @Nullable Integer initialReplicas;
     private final boolean complete;
 
     private DataCenter(
             String name,
             List<Rack> racks,
             @Nullable Integer replicas,
-            @Nullable Integer foundingReplicas,
+            @Nullable Integer initialReplicas,
             boolean complete) {
         this.name = name;
         this.racks = List.copyOf(racks);
         this.replicas = replicas;
-        this.foundingReplicas = foundingReplicas;
+        this.initialReplicas = initialReplicas;
         this.complete = complete;
     }
 
@@ -71,18 +71,25 @@ public final class DataCenter {
 
     /** Sets the number of this data centre's pods, over all its racks. Default: that of the stack. */
     public DataCenter replicas(int replicas) {
-        return new DataCenter(name, racks, replicas, foundingReplicas, complete);
+        return new DataCenter(name, racks, replicas, initialReplicas, complete);
     }
 
     /** Sets the number of pods that this data centre began with. Default: that of the stack, else its replicas. */
-    public DataCenter foundingReplicas(int replicas) {
+    public DataCenter initialReplicas(int replicas) {
         return new DataCenter(name, racks, this.replicas, replicas, complete);
+    }
+
+    /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public DataCenter foundingReplicas(int replicas) {
+        return initialReplicas(replicas);
     }
 
     private DataCenter with(Rack rack, boolean isComplete) {
         List<Rack> more = new ArrayList<>(racks);
         more.add(rack);
-        return new DataCenter(name, more, replicas, foundingReplicas, complete && isComplete);
+        return new DataCenter(name, more, replicas, initialReplicas, complete && isComplete);
     }
 
     /** Users may pass null all the same; findings tell them so. */
@@ -91,7 +98,7 @@ public final class DataCenter {
     }
 
     DataCenter withRacks(List<Rack> racks) {
-        return new DataCenter(name, racks, replicas, foundingReplicas, complete);
+        return new DataCenter(name, racks, replicas, initialReplicas, complete);
     }
 
     String name() {
@@ -114,8 +121,8 @@ public final class DataCenter {
     }
 
     @Nullable
-    Integer foundingReplicas() {
-        return foundingReplicas;
+    Integer initialReplicas() {
+        return initialReplicas;
     }
 
     /** Whether no argument was null. */
@@ -133,8 +140,8 @@ public final class DataCenter {
         if (replicas != null) {
             text.append(".replicas(").append(replicas).append(')');
         }
-        if (foundingReplicas != null) {
-            text.append(".foundingReplicas(").append(foundingReplicas).append(')');
+        if (initialReplicas != null) {
+            text.append(".initialReplicas(").append(initialReplicas).append(')');
         }
         return text.toString();
     }

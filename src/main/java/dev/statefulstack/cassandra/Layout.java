@@ -92,9 +92,9 @@ record Layout(List<Center> centers) {
     private static Center center(
             Settings settings, DataCenter described, @Nullable Setting<?> about, boolean declared) {
         int pods = described.replicas() == null ? settings.replicas() : described.replicas();
-        Integer founders = described.foundingReplicas() == null
+        Integer founders = described.initialReplicas() == null
                 ? settings.options().find(CassandraOptions.FOUNDING_REPLICAS)
-                : described.foundingReplicas();
+                : described.initialReplicas();
         int founding = founders == null ? pods : founders;
         String object = declared ? settings.name() + "-" + described.name() : settings.name();
         Role role = declared ? Role.ALL.with(DATA_CENTER_LABEL, described.name()) : Role.ALL;

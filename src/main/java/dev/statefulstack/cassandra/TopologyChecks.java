@@ -111,7 +111,7 @@ final class TopologyChecks extends ChecksBase {
         boolean founding = true;
         for (DataCenter center : settings.options().values(CassandraOptions.DATA_CENTERS)) {
             replicas &= center.replicas() != null;
-            founding &= center.foundingReplicas() != null;
+            founding &= center.initialReplicas() != null;
         }
         String why = "each data centre sets its own value";
         if (replicas) {
@@ -211,13 +211,13 @@ final class TopologyChecks extends ChecksBase {
                     about,
                     "one node in " + center.name(),
                     "use .replicas(" + enough(center)
-                            + ") for anything but development; scaling up later, call .foundingReplicas(1) too");
+                            + ") for anything but development; scaling up later, call .initialReplicas(1) too");
         } else if (pods == 2) {
             add(
                     TWO,
                     about,
                     "two nodes in " + center.name(),
-                    "use .replicas(" + enough(center) + "); when this cluster runs already, with .foundingReplicas(2)");
+                    "use .replicas(" + enough(center) + "); when this cluster runs already, with .initialReplicas(2)");
         }
         return true;
     }
@@ -287,7 +287,7 @@ final class TopologyChecks extends ChecksBase {
                         about,
                         part.identity().group() + " was bootstrapped with " + part.founders() + " pods and has "
                                 + part.identity().replicas(),
-                        "when the pods that leave are decommissioned, call .foundingReplicas(" + stillThere(center)
+                        "when the pods that leave are decommissioned, call .initialReplicas(" + stillThere(center)
                                 + "), which leaves the list of seeds as it is now");
                 return;
             }

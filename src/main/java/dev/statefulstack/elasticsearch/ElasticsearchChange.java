@@ -212,9 +212,9 @@ public final class ElasticsearchChange implements SystemRules {
                     after.founders(),
                     (old.isEmpty() ? "(none)" : String.join(",", old)) + " -> " + String.join(",", now),
                     set.after().document().isGenerated()
-                            ? "once the cluster is green: .founded(), and delete the ConfigMap of founders; until"
+                            ? "once the cluster is green: .bootstrapped(), and delete the ConfigMap of founders; until"
                                     + " then"
-                                    + " .foundingReplicas(" + Math.max(1, old.size()) + ")"
+                                    + " .initialReplicas(" + Math.max(1, old.size()) + ")"
                             : "remove " + after.founders() + " once the cluster is green, and never set it again");
         }
 

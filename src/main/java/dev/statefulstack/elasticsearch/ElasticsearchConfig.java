@@ -37,7 +37,7 @@ final class ElasticsearchConfig {
         String port = "every pod has an address of its own, so no port collides; map others in a Service of your own";
         String security = "call .tls(secret) or .insecure()";
         COMPUTED.put("cluster.name", "call .clusterName(name)");
-        COMPUTED.put("cluster.initial_master_nodes", "call .foundingReplicas(n) or .founded()");
+        COMPUTED.put("cluster.initial_master_nodes", "call .initialReplicas(n) or .bootstrapped()");
         COMPUTED.put("discovery.seed_hosts", "it is the headless Service of the masters; call .dedicatedMasters(n)");
         COMPUTED.put("discovery.seed_providers", "seeds are found through DNS");
         COMPUTED.put("discovery.type", "it follows from .replicas(n); .replicas(1) makes a single node");

@@ -15,8 +15,8 @@ final class ElasticsearchOptions {
     static final Option<Env.SecretKey> PASSWORD = Option.of("password");
     static final Option<Env.SecretKey> MONITORING_PASSWORD = Option.of("monitoringPassword");
     static final Option<String> CLUSTER_NAME = Option.of("clusterName");
-    static final Option<Integer> FOUNDING_REPLICAS = Option.of("foundingReplicas");
-    static final Option<Boolean> FOUNDED = Option.of("founded");
+    static final Option<Integer> FOUNDING_REPLICAS = Option.of("initialReplicas");
+    static final Option<Boolean> FOUNDED = Option.of("bootstrapped");
     static final Option<Integer> MASTERS = Option.of("dedicatedMasters");
     static final Option<String> MASTER_MEMORY = Option.of("masterMemory");
     static final Option<String> MASTER_CPU = Option.of("masterCpu");

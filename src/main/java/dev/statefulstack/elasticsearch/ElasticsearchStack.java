@@ -122,23 +122,36 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
 
     /**
      * Sets how many masters bootstrap the cluster, from the first one on. Default: all of them. When the cluster
-     * exists, set the number of its first apply before you change the number of masters, or call {@link #founded}.
+     * exists, set the number of its first apply before you change the number of masters, or call {@link #bootstrapped}.
      *
      * <p>With {@code replicas(1)} it makes a member that others can join later; without it, one that stays alone. Takes
-     * an earlier {@link #founded} back: a new cluster may begin from the same base.
+     * an earlier {@link #bootstrapped} back: a new cluster may begin from the same base.
      *
      * @param masters from 1 to the number of masters
      */
-    public ElasticsearchStack foundingReplicas(int masters) {
+    public ElasticsearchStack initialReplicas(int masters) {
         return record(ElasticsearchOptions.FOUNDED, false).set(ElasticsearchOptions.FOUNDING_REPLICAS, masters);
+    }
+
+    /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
+    @Deprecated
+    public ElasticsearchStack foundingReplicas(int masters) {
+        return record(ElasticsearchOptions.FOUNDED, false)
+                .set(ElasticsearchOptions.FOUNDING_REPLICAS.called("foundingReplicas"), masters);
     }
 
     /**
      * Declares that the cluster exists, so that the ConfigMap with the initial masters is left out; delete the old one.
      * The pod template does not change, so nothing restarts.
      */
-    public ElasticsearchStack founded() {
+    public ElasticsearchStack bootstrapped() {
         return record(ElasticsearchOptions.FOUNDED, true);
+    }
+
+    /** @deprecated use {@link #bootstrapped()}, which generates the same manifests */
+    @Deprecated
+    public ElasticsearchStack founded() {
+        return record(ElasticsearchOptions.FOUNDED.called("founded"), true);
     }
 
     /** Sets the name of the cluster. Default: the stack's name. Members with different names never join each other. */
@@ -151,7 +164,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
      * like the release's client Service, and the {@link #image} has the version that runs now.
      *
      * <p>Selectors, labels, user and names of pods are those of the chart then; the cluster is called {@code elastic}
-     * and counts as {@link #founded}. Masters that hold no data are {@link #dedicatedMasters}. The chart's
+     * and counts as {@link #bootstrapped}. Masters that hold no data are {@link #dedicatedMasters}. The chart's
      * coordinating and ingest nodes hold nothing: remove them when their clients have moved.
      */
     public ElasticsearchStack takesOver(BitnamiRelease release) {

@@ -100,7 +100,7 @@ final class MemberChecks extends ChecksBase {
                     setting,
                     "one member",
                     "use .replicas(3) for anything but development; if you want to add members later, call"
-                            + " .foundingReplicas(1) now, and .replicas(3).founded() then");
+                            + " .initialReplicas(1) now, and .replicas(3).bootstrapped() then");
         } else if (masters == 2) {
             add(
                     TWO_MASTERS,
@@ -150,7 +150,7 @@ final class MemberChecks extends ChecksBase {
                     ElasticsearchRules.INITIAL_UNKNOWN,
                     setting,
                     "there are " + masters + " masters, and the list would name " + founders,
-                    "use a number from 1 to " + masters + ", or call .founded() if the cluster has formed");
+                    "use a number from 1 to " + masters + ", or call .bootstrapped() if the cluster has formed");
         } else if (founders != null && founded && (founders - masters) * 2 >= founders) {
             add(
                     SCALE_DOWN,
@@ -163,7 +163,7 @@ final class MemberChecks extends ChecksBase {
                     SINGLE_FOUNDER,
                     setting,
                     "one master bootstraps the cluster alone",
-                    "call .founded() as soon as the cluster has formed, and delete the ConfigMap " + settings.name()
+                    "call .bootstrapped() as soon as the cluster has formed, and delete the ConfigMap " + settings.name()
                             + "-bootstrap");
         }
     }

@@ -84,8 +84,8 @@ final class MemberCount {
 
     private static String growing(Server server, boolean ofStack) {
         return ofStack
-                ? "two changes: first, still with one member, call .foundingReplicas(1), which removes discovery.type; when it"
-                        + " is green, call .founded(), and then the new number"
+                ? "two changes: first, still with one member, call .initialReplicas(1), which removes discovery.type; when it"
+                        + " is green, call .bootstrapped(), and then the new number"
                 : "two changes: first, still with one member, remove discovery.type and set discovery.seed_hosts; when it is"
                         + " green, the new number, without " + server.founders();
     }

@@ -69,7 +69,7 @@ public final class Etcd {
                                     "member",
                                     "list")
                             .destructive("{copy} has the data: remove {pod} with etcdctl member remove, apply"
-                                    + " --initial-cluster-state=existing (a stack does so after .founded()), add it with"
+                                    + " --initial-cluster-state=existing (a stack does so after .bootstrapped()), add it with"
                                     + " etcdctl member add, and delete the pod and its PVC")
                             .when(RunningNotes::isRunning),
                     // etcd-io/etcd server/etcdserver/api/membership/cluster.go ValidateClusterAndAssignIDs.
@@ -111,7 +111,7 @@ public final class Etcd {
         if (!setting(now, "--initial-cluster-state").equals("existing")) {
             return Remedy.fix(
                     set.after().document().isGenerated()
-                            ? "call .founded(), so that the new member joins the cluster and does not found another one"
+                            ? "call .bootstrapped(), so that the new member joins the cluster and does not found another one"
                             : "set --initial-cluster-state=existing, so that the new member joins the cluster and does not"
                                     + " found another one");
         }

@@ -45,7 +45,7 @@ final class EtcdHealth {
                             NO_PEER,
                             Fact.cause("it is empty, and no other member answers")
                                     .why("start a member that has the data. Only a first apply needs"
-                                            + " --initial-cluster-state=new, which is a stack without .founded()"))
+                                            + " --initial-cluster-state=new, which is a stack without .bootstrapped()"))
                     .until("starting local member"),
             // etcd-io/etcd server/etcdserver/corrupt.go InitialCheck.
             LogMessage.of(

@@ -12,7 +12,7 @@ public final class EtcdImport extends ImportBase<EtcdStack> {
                 EtcdStack::named,
                 EtcdStack::takesOver,
                 "ETCD_(?!(HEARTBEAT|ELECTION|SNAPSHOT_COUNT|MAX)).*",
-                Word.plain("--initial-cluster-state", "founded"),
+                Word.plain("--initial-cluster-state", "bootstrapped"),
                 Word.of("--quota-backend-bytes", "quota"),
                 Word.of("ETCD_QUOTA_BACKEND_BYTES", "quota").inChart("0"),
                 new Word("ETCD_INITIAL_CLUSTER_STATE", "", EtcdImport::state),
@@ -22,7 +22,7 @@ public final class EtcdImport extends ImportBase<EtcdStack> {
 
     private static void state(Member member, Calls calls, String value) {
         if (value.equals("existing")) {
-            calls.add("founded");
+            calls.add("bootstrapped");
         }
     }
 

@@ -28,7 +28,7 @@ final class EtcdRecovery {
                     && image != null
                     && !image.isBitnami()
                     && Etcd.setting(server, STATE).equals("new")) {
-                return (set.document().isGenerated() ? "add .founded() to the stack" : "set " + STATE + "=existing")
+                return (set.document().isGenerated() ? "add .bootstrapped() to the stack" : "set " + STATE + "=existing")
                         + ". Until then, members that lose their disks can bootstrap a second, empty cluster";
             }
         }
@@ -44,7 +44,7 @@ final class EtcdRecovery {
         List<String> commands = new ArrayList<>();
         commands.add(
                 set.document().isGenerated()
-                        ? "# Also add .founded() to the stack, or the next apply reverts this."
+                        ? "# Also add .bootstrapped() to the stack, or the next apply reverts this."
                         : "# Also set " + STATE + "=existing in the manifest, or the next apply reverts this.");
         commands.add(setExisting(set, server));
         // A pod that is not ready keeps the old template until it is deleted.

@@ -40,7 +40,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
 
     private static final Option<String> QUOTA_SIZE = Option.of("quota");
     private static final Option<String> HISTORY = Option.of("history");
-    private static final Option<Boolean> FOUNDED = Option.of("founded");
+    private static final Option<Boolean> FOUNDED = Option.of("bootstrapped");
 
     /** Beyond it the server warns at its start. Source: etcd documentation, system limits: storage size limit. */
     private static final long LARGEST = 8L << 30;
@@ -78,15 +78,21 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
      * Declares that the cluster exists, so that an empty member joins it instead of bootstrapping another one. Add it after the
      * first apply: the members restart once.
      */
-    public EtcdStack founded() {
+    public EtcdStack bootstrapped() {
         return record(FOUNDED, true);
+    }
+
+    /** @deprecated use {@link #bootstrapped()}, which generates the same manifests */
+    @Deprecated
+    public EtcdStack founded() {
+        return record(FOUNDED.called("founded"), true);
     }
 
     /**
      * Goes on with the volumes of a release of Bitnami's chart, online and one pod after the other. The stack is called
      * like the release's client Service, and the {@link #image} has the version that runs now.
      *
-     * <p>Selectors, labels and user are those of the chart then, and the cluster counts as {@link #founded}.
+     * <p>Selectors, labels and user are those of the chart then, and the cluster counts as {@link #bootstrapped}.
      */
     public EtcdStack takesOver(BitnamiRelease release) {
         return takeOver(release);

@@ -25,7 +25,7 @@ class ElasticsearchBootTest {
 
             cluster.secret("production", "archive", Map.of("key", "of-another-cluster"));
             String founded = Mistakes.ELASTICSEARCH
-                    .founded()
+                    .bootstrapped()
                     .config("cluster.remote.archive.seeds", "127.0.0.1:1")
                     .secureSetting("cluster.remote.archive.credentials", "archive", "key")
                     .yaml();

@@ -254,7 +254,7 @@ final class Mistakes {
     }
 
     static CassandraStack foundedByThree() {
-        return cassandra("5.0.8").foundingReplicas(3);
+        return cassandra("5.0.8").initialReplicas(3);
     }
 
     /** Without the script that has new nodes copy data whatever their seeds are. */

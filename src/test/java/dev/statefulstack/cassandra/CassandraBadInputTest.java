@@ -170,9 +170,9 @@ class CassandraBadInputTest {
                         "option-without-effect",
                         ".replicas(6) has no effect: each data centre sets its own value"),
                 warning(
-                        GOOD.foundingReplicas(3).dataCenter("dc1", dc -> dc.foundingReplicas(3)),
+                        GOOD.initialReplicas(3).dataCenter("dc1", dc -> dc.initialReplicas(3)),
                         "option-without-effect",
-                        ".foundingReplicas(3) has no effect"),
+                        ".initialReplicas(3) has no effect"),
                 error(GOOD.dataCenter("dc1", dc -> dc.replicas(0)), "replicas-out-of-range", "0 pods"),
                 error(GOOD.dataCenter("dc1", dc -> dc.replicas(-2)), "replicas-out-of-range", "-2 pods"),
                 error(GOOD.dataCenter("dc1", dc -> dc.replicas(1001)), "replicas-out-of-range", "1001 pods"),
@@ -184,31 +184,31 @@ class CassandraBadInputTest {
                         "r1 2, r2 1, r3 1",
                         ".replicas(3) or .replicas(6)"),
                 info(RACKS, "cassandra-racks-roll-together", "3 StatefulSets"),
-                info(GOOD.replicas(1), "cassandra-single-node", "one node in dc1", ".foundingReplicas(1)"),
-                warning(GOOD.replicas(2), "cassandra-two-nodes", "two nodes in dc1", ".foundingReplicas(2)"),
+                info(GOOD.replicas(1), "cassandra-single-node", "one node in dc1", ".initialReplicas(1)"),
+                warning(GOOD.replicas(2), "cassandra-two-nodes", "two nodes in dc1", ".initialReplicas(2)"),
                 // seeds
                 error(
-                        GOOD.foundingReplicas(5),
+                        GOOD.initialReplicas(5),
                         "cassandra-new-pod-is-seed",
-                        ".foundingReplicas(5)",
+                        ".initialReplicas(5)",
                         "bootstrapped with 5 pods and has 3",
-                        "call .foundingReplicas(3)"),
+                        "call .initialReplicas(3)"),
                 error(
-                        RACKS.replicas(6).foundingReplicas(9),
+                        RACKS.replicas(6).initialReplicas(9),
                         "cassandra-new-pod-is-seed",
                         "cassandra-dc1-r1 was bootstrapped with 3 pods and has 2",
-                        "call .foundingReplicas(6)"),
+                        "call .initialReplicas(6)"),
                 error(
-                        GOOD.racks("r1").laterRack("r2").foundingReplicas(3),
+                        GOOD.racks("r1").laterRack("r2").initialReplicas(3),
                         "cassandra-new-pod-is-seed",
                         "cassandra-dc1-r1 was bootstrapped with 3 pods and has 2",
-                        "call .foundingReplicas(2)"),
-                error(GOOD.foundingReplicas(0), "cassandra-founding-replicas-out-of-range", "0 pods"),
-                error(GOOD.foundingReplicas(-1), "cassandra-founding-replicas-out-of-range", "-1 pods"),
+                        "call .initialReplicas(2)"),
+                error(GOOD.initialReplicas(0), "cassandra-founding-replicas-out-of-range", "0 pods"),
+                error(GOOD.initialReplicas(-1), "cassandra-founding-replicas-out-of-range", "-1 pods"),
                 error(
-                        GOOD.dataCenter("dc1", dc -> dc.foundingReplicas(0)),
+                        GOOD.dataCenter("dc1", dc -> dc.initialReplicas(0)),
                         "cassandra-founding-replicas-out-of-range",
-                        "dc -> dc.foundingReplicas(0)"),
+                        "dc -> dc.initialReplicas(0)"),
                 error(GOOD.laterRack("r1"), "cassandra-seeds-missing", "every rack of dc1 is a later one"),
                 error(
                         GOOD.replicas(1).dataCenter("dc1", dc -> dc).dataCenter("dc2", dc -> dc),
@@ -247,7 +247,7 @@ class CassandraBadInputTest {
                 error(GOOD.config("auto_repair.enabled", "false"), "cassandra-config-computed", ".withoutRepairs()"),
                 error(GOOD.config("cluster_name", "x"), "cassandra-config-computed", ".clusterName(name)"),
                 error(GOOD.config("endpoint_snitch", "SimpleSnitch"), "cassandra-config-computed", "Gossiping"),
-                error(GOOD.config("seed_provider.class_name", "x"), "cassandra-config-computed", ".foundingReplicas"),
+                error(GOOD.config("seed_provider.class_name", "x"), "cassandra-config-computed", ".initialReplicas"),
                 error(GOOD.config("listen_address", "::"), "cassandra-config-computed", "its own address"),
                 error(GOOD.config("native_transport_port", "1"), "cassandra-config-computed", "9042"),
                 error(GOOD.config("initial_token", "0"), "cassandra-config-computed", ".numTokens(n)"),
@@ -541,7 +541,7 @@ class CassandraBadInputTest {
     void aGoodStackHasNoFindings() {
         assertThat(GOOD.findings()).isEmpty();
         assertThat(GOOD.image("cassandra:4.1.11").findings()).isEmpty();
-        assertThat(GOOD.foundingReplicas(3).replicas(5).findings()).isEmpty();
+        assertThat(GOOD.initialReplicas(3).replicas(5).findings()).isEmpty();
         assertThat(GOOD.dataCenter("dc1", dc -> dc).dataCenter("dc2", dc -> dc).findings())
                 .isEmpty();
     }
@@ -580,11 +580,11 @@ class CassandraBadInputTest {
 
     @Test
     void theFindingsTextIsComplete() {
-        assertThat(GOOD.foundingReplicas(5).findings().get(0).toString()).matches("""
-                        error  cassandra-new-pod-is-seed  cassandra: \\.foundingReplicas\\(5\\)  \\(CassandraBadInputTest\\.java:\\d+\\)
+        assertThat(GOOD.initialReplicas(5).findings().get(0).toString()).matches("""
+                        error  cassandra-new-pod-is-seed  cassandra: \\.initialReplicas\\(5\\)  \\(CassandraBadInputTest\\.java:\\d+\\)
                           cassandra was bootstrapped with 5 pods and has 3
                           why: a new pod that is in the list of seeds does not stream data when it joins, so reads silently miss rows
-                          fix: when the pods that leave are decommissioned, call \\.foundingReplicas\\(3\\), which leaves the list of seeds as it is now
+                          fix: when the pods that leave are decommissioned, call \\.initialReplicas\\(3\\), which leaves the list of seeds as it is now
                           source: apache/cassandra service/StorageService\\.java; kubernetes/examples issue 175""");
     }
 }

@@ -31,7 +31,7 @@ public class CassandraGoldenTest implements Golden.Cases {
                         .namespace("dev")
                         .replicas(1)
                         .memory("2Gi"));
-        cases.put("grown-from-three-to-five", PRODUCTION.foundingReplicas(3).replicas(5));
+        cases.put("grown-from-three-to-five", PRODUCTION.initialReplicas(3).replicas(5));
         cases.put("cassandra-4.1", PRODUCTION.image("cassandra:4.1.11"));
         cases.put("bare", PRODUCTION.bare());
         cases.put(
@@ -75,7 +75,7 @@ public class CassandraGoldenTest implements Golden.Cases {
                 .clusterDomain("k8s.example.com")
                 .kubernetesVersion("1.30")
                 .replicas(4)
-                .foundingReplicas(3)
+                .initialReplicas(3)
                 .firstOrdinal(10)
                 .image("registry.example.com/base/database:2026-11", CassandraImage.official("5.0.8"))
                 .clusterName("Orders of the shop")

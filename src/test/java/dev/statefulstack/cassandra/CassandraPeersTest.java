@@ -58,9 +58,9 @@ class CassandraPeersTest {
 
     @Test
     void scalingLeavesTheSeedsOfTheFoundation() {
-        assertThat(seeds(THREE.foundingReplicas(3).replicas(5))).isEqualTo(POD_0 + "," + POD_1);
-        assertThat(seeds(THREE.foundingReplicas(1).replicas(3))).isEqualTo(POD_0);
-        assertThat(seeds(THREE.foundingReplicas(2).replicas(3))).isEqualTo(POD_0);
+        assertThat(seeds(THREE.initialReplicas(3).replicas(5))).isEqualTo(POD_0 + "," + POD_1);
+        assertThat(seeds(THREE.initialReplicas(1).replicas(3))).isEqualTo(POD_0);
+        assertThat(seeds(THREE.initialReplicas(2).replicas(3))).isEqualTo(POD_0);
     }
 
     @Test
@@ -148,7 +148,7 @@ class CassandraPeersTest {
     void aRackThatJoinsLaterGivesNoSeed() {
         String before = seeds(THREE.replicas(3).racks("r1"), "cassandra-dc1-r1");
         CassandraStack grown =
-                THREE.racks("r1").laterRack("r2").laterRack("r3").replicas(9).foundingReplicas(3);
+                THREE.racks("r1").laterRack("r2").laterRack("r3").replicas(9).initialReplicas(3);
         assertThat(before)
                 .isEqualTo("cassandra-dc1-r1-0.cassandra-dc1-headless.production.svc.cluster.local,"
                         + "cassandra-dc1-r1-1.cassandra-dc1-headless.production.svc.cluster.local");
@@ -167,7 +167,7 @@ class CassandraPeersTest {
     @Test
     void aDataCentreWithoutRacksHasTheImagesRack() {
         CassandraStack stack = THREE.dataCenter("dc1", dc -> dc)
-                .dataCenter("dc2", dc -> dc.replicas(4).foundingReplicas(2));
+                .dataCenter("dc2", dc -> dc.replicas(4).initialReplicas(2));
         assertThat(sets(stack))
                 .containsExactly(
                         "cassandra-dc1-rack1 3 cassandra-dc1-headless", "cassandra-dc2-rack1 4 cassandra-dc2-headless");

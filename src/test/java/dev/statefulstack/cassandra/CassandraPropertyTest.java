@@ -40,7 +40,7 @@ class CassandraPropertyTest {
         CassandraStack stack = described(name, centers, racks)
                 .namespace(namespace)
                 .replicas(pods)
-                .foundingReplicas(Math.min(founding, pods))
+                .initialReplicas(Math.min(founding, pods))
                 .firstOrdinal(first);
 
         Set<String> all = pods(stack);
@@ -60,7 +60,7 @@ class CassandraPropertyTest {
             @ForAll @IntRange(max = 9) int more) {
         int founders = Math.max(founding, racks);
         CassandraStack founded = described("cassandra", 1, racks).namespace("p").replicas(founders);
-        CassandraStack grown = founded.foundingReplicas(founders).replicas(founders + more);
+        CassandraStack grown = founded.initialReplicas(founders).replicas(founders + more);
         assertThat(seeds(grown)).isEqualTo(seeds(founded));
     }
 
@@ -70,7 +70,7 @@ class CassandraPropertyTest {
             @ForAll @IntRange(min = 1, max = 3) int each,
             @ForAll @IntRange(min = 1, max = 2) int later) {
         CassandraStack founded = described("cassandra", 1, racks).namespace("p").replicas(racks * each);
-        CassandraStack grown = founded.foundingReplicas(racks * each).replicas((racks + later) * each);
+        CassandraStack grown = founded.initialReplicas(racks * each).replicas((racks + later) * each);
         for (int i = 0; i < later; i++) {
             grown = grown.laterRack("later-" + i);
         }
@@ -83,7 +83,7 @@ class CassandraPropertyTest {
             @ForAll int replicas, @ForAll int founding, @ForAll int first, @ForAll @IntRange(max = 4) int racks) {
         CassandraStack stack = described("cassandra", 1, racks)
                 .replicas(replicas)
-                .foundingReplicas(founding)
+                .initialReplicas(founding)
                 .firstOrdinal(first);
         List<Finding> findings = stack.findings();
         boolean sensible = replicas >= Math.max(1, racks) && replicas <= 1000 && founding >= 1 && founding <= replicas;

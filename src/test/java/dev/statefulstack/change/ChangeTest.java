@@ -153,8 +153,8 @@ class ChangeTest {
 
     @Test
     void anAnnotationAllowsARiskAndItIsStillShown() {
-        String old = CASSANDRA.replicas(5).foundingReplicas(3).yaml();
-        CassandraStack fewer = CASSANDRA.replicas(4).foundingReplicas(3);
+        String old = CASSANDRA.replicas(5).initialReplicas(3).yaml();
+        CassandraStack fewer = CASSANDRA.replicas(4).initialReplicas(3);
         assertThat(between(old, fewer.yaml()).has(Effect.FAILING)).isTrue();
         Change allowed = between(
                 old,

@@ -169,13 +169,13 @@ class ElasticsearchBadInputTest {
                 error(GOOD.dedicatedMasters(0), "es-masters-out-of-range", "0 masters"),
                 error(GOOD.dedicatedMasters(1001), "es-masters-out-of-range", "1001 masters"),
                 error(GOOD.replicas(0), "replicas-out-of-range", "0 members"),
-                error(GOOD.foundingReplicas(0), "es-initial-masters-unknown", "0 masters"),
-                error(GOOD.foundingReplicas(4), "es-initial-masters-unknown", "3 masters", "would name 4"),
-                error(SPLIT.replicas(9).foundingReplicas(5), "es-initial-masters-unknown", "3 masters"),
-                warning(GOOD.foundingReplicas(1), "es-single-initial-master", ".founded()", "es-bootstrap"),
+                error(GOOD.initialReplicas(0), "es-initial-masters-unknown", "0 masters"),
+                error(GOOD.initialReplicas(4), "es-initial-masters-unknown", "3 masters", "would name 4"),
+                error(SPLIT.replicas(9).initialReplicas(5), "es-initial-masters-unknown", "3 masters"),
+                warning(GOOD.initialReplicas(1), "es-single-initial-master", ".bootstrapped()", "es-bootstrap"),
                 warning(GOOD.dedicatedMasters(1), "es-single-initial-master", "alone"),
                 error(
-                        GOOD.foundingReplicas(3).founded().replicas(1),
+                        GOOD.initialReplicas(3).bootstrapped().replicas(1),
                         "es-masters-scale-down",
                         "founded by 3 masters, of which 1 are left",
                         "voting_config_exclusions"),
@@ -209,7 +209,7 @@ class ElasticsearchBadInputTest {
                 error(
                         GOOD.config("cluster.initial_master_nodes", "es-0"),
                         "es-config-computed",
-                        ".foundingReplicas(n) or .founded()"),
+                        ".initialReplicas(n) or .bootstrapped()"),
                 error(GOOD.config("discovery.seed_hosts", "x"), "es-config-computed", "headless Service"),
                 error(GOOD.config("discovery.type", "single-node"), "es-config-computed", ".replicas(1)"),
                 error(GOOD.config("node.roles", "[]"), "es-config-computed", ".dataRoles(names)"),
@@ -524,7 +524,7 @@ class ElasticsearchBadInputTest {
 
     @Test
     void aFoundedClusterMayNameFoundersThatAreGone() {
-        assertThat(GOOD.foundingReplicas(5).founded().findings())
+        assertThat(GOOD.initialReplicas(5).bootstrapped().findings())
                 .extracting(Finding::id)
                 .containsExactly("es-max-map-count");
     }

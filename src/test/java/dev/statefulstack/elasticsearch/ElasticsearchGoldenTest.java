@@ -37,10 +37,10 @@ public class ElasticsearchGoldenTest implements Golden.Cases {
                         .tls("elasticsearch-tls")
                         .password("elasticsearch-elastic", "password")
                         .certificateFrom(Issuer.ofCluster("company-ca")));
-        cases.put("founded", PRODUCTION.founded());
-        cases.put("founded-by-three-now-five", PRODUCTION.foundingReplicas(3).replicas(5));
+        cases.put("founded", PRODUCTION.bootstrapped());
+        cases.put("founded-by-three-now-five", PRODUCTION.initialReplicas(3).replicas(5));
         cases.put("single-node", PRODUCTION.namespace("dev").replicas(1));
-        cases.put("one-that-others-will-join", PRODUCTION.replicas(1).foundingReplicas(1));
+        cases.put("one-that-others-will-join", PRODUCTION.replicas(1).initialReplicas(1));
         cases.put(
                 "three-masters-four-data",
                 PRODUCTION.replicas(4).dedicatedMasters(3).memory("8Gi").storage("200Gi"));
@@ -70,7 +70,7 @@ public class ElasticsearchGoldenTest implements Golden.Cases {
                 .namespace("shop")
                 .replicas(4)
                 .dedicatedMasters(5)
-                .foundingReplicas(3)
+                .initialReplicas(3)
                 .masterMemory("3Gi")
                 .masterCpu("1")
                 .masterStorage("20Gi", "standard-ssd")

@@ -52,17 +52,17 @@ class ElasticsearchPeersTest {
 
     @Test
     void aNewClusterMayBeginFromABaseThatWasFounded() {
-        ElasticsearchStack base = THREE.founded();
-        assertThat(founders(base.namespace("elsewhere").foundingReplicas(3)))
+        ElasticsearchStack base = THREE.bootstrapped();
+        assertThat(founders(base.namespace("elsewhere").initialReplicas(3)))
                 .isEqualTo("elasticsearch-0,elasticsearch-1,elasticsearch-2");
     }
 
     /** A member that others may join stays one, or it would start as a single node and meet them as a stranger. */
     @Test
     void foundedChangesNoTemplateOfASingleMemberEither() {
-        ElasticsearchStack one = THREE.replicas(1).foundingReplicas(1);
-        assertThat(env(one.founded(), "elasticsearch")).isEqualTo(env(one, "elasticsearch"));
-        assertThat(env(THREE.replicas(1).founded(), "elasticsearch")).isEqualTo(env(one, "elasticsearch"));
+        ElasticsearchStack one = THREE.replicas(1).initialReplicas(1);
+        assertThat(env(one.bootstrapped(), "elasticsearch")).isEqualTo(env(one, "elasticsearch"));
+        assertThat(env(THREE.replicas(1).bootstrapped(), "elasticsearch")).isEqualTo(env(one, "elasticsearch"));
     }
 
     @Test
@@ -74,29 +74,29 @@ class ElasticsearchPeersTest {
     void theFoundersAreTheNamesOfThePods() {
         assertThat(founders(THREE)).isEqualTo("elasticsearch-0,elasticsearch-1,elasticsearch-2");
         assertThat(founders(THREE.firstOrdinal(10))).isEqualTo("elasticsearch-10,elasticsearch-11,elasticsearch-12");
-        assertThat(founders(THREE.foundingReplicas(3).replicas(5)))
+        assertThat(founders(THREE.initialReplicas(3).replicas(5)))
                 .isEqualTo("elasticsearch-0,elasticsearch-1,elasticsearch-2");
-        assertThat(founders(THREE.replicas(1).foundingReplicas(1))).isEqualTo("elasticsearch-0");
+        assertThat(founders(THREE.replicas(1).initialReplicas(1))).isEqualTo("elasticsearch-0");
     }
 
     @Test
     void aFoundedClusterLosesTheConfigMapAndNotOneByteOfItsPods() {
         for (ElasticsearchStack stack :
-                List.of(THREE, THREE.tls("t"), SPLIT, THREE.replicas(1).foundingReplicas(1))) {
+                List.of(THREE, THREE.tls("t"), SPLIT, THREE.replicas(1).initialReplicas(1))) {
             List<HasMetadata> before = stack.resources();
-            List<HasMetadata> after = stack.founded().resources();
+            List<HasMetadata> after = stack.bootstrapped().resources();
             assertThat(before.get(0)).isInstanceOf(ConfigMap.class);
             assertThat(after).isEqualTo(before.subList(1, before.size()));
-            assertThat(stack.yaml()).endsWith("---\n" + stack.founded().yaml());
+            assertThat(stack.yaml()).endsWith("---\n" + stack.bootstrapped().yaml());
         }
     }
 
     @Test
     void laterMastersChangeNeitherTheFoundersNorTheTemplate() {
-        ElasticsearchStack three = THREE.foundingReplicas(3);
+        ElasticsearchStack three = THREE.initialReplicas(3);
         assertThat(template(three.replicas(5), "elasticsearch")).isEqualTo(template(three, "elasticsearch"));
         assertThat(founders(three.replicas(5))).isEqualTo(founders(three));
-        ElasticsearchStack one = THREE.replicas(1).foundingReplicas(1);
+        ElasticsearchStack one = THREE.replicas(1).initialReplicas(1);
         assertThat(env(one.replicas(3), "elasticsearch")).isEqualTo(env(one, "elasticsearch"));
     }
 
@@ -244,7 +244,7 @@ class ElasticsearchPeersTest {
 
     @Test
     void goodStacksHaveNothingButRemarks() {
-        for (ElasticsearchStack stack : List.of(THREE, THREE.tls("t"), THREE.founded(), SPLIT, THREE.replicas(1))) {
+        for (ElasticsearchStack stack : List.of(THREE, THREE.tls("t"), THREE.bootstrapped(), SPLIT, THREE.replicas(1))) {
             assertThat(stack.findings()).extracting(Finding::severity).containsOnly(Severity.INFO);
         }
         assertThat(THREE.tls("t")

@@ -35,7 +35,7 @@ class ElasticsearchPropertyTest {
                 .firstOrdinal(first)
                 .insecure();
         stack = dedicated ? stack.dedicatedMasters(masters).replicas(2) : stack.replicas(masters);
-        stack = stack.foundingReplicas(founders);
+        stack = stack.initialReplicas(founders);
 
         if (founders > masters) {
             assertThat(stack.findings()).anyMatch(finding -> finding.id().equals("es-initial-masters-unknown"));

@@ -31,7 +31,7 @@ public class EtcdGoldenTest implements Golden.Cases {
                         .storage("50Gi", "fast-ssd")
                         .quota("16Gi")
                         .history("30m")
-                        .founded());
+                        .bootstrapped());
         return stacks;
     }
 }

@@ -9,7 +9,7 @@ import dev.statefulstack.change.Snapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** etcd's corruption checks, and the note about {@code .founded()}. */
+/** etcd's corruption checks, and the note about {@code .bootstrapped()}. */
 class EtcdOptionsTest {
     private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("production");
 
@@ -32,9 +32,9 @@ class EtcdOptionsTest {
 
     @Test
     void planAsksForFoundedOnceTheClusterRuns() {
-        assertThat(plan(3, ETCD).hint()).contains("StatefulSet production/etcd is running: add .founded()");
+        assertThat(plan(3, ETCD).hint()).contains("StatefulSet production/etcd is running: add .bootstrapped()");
         assertThat(plan(1, ETCD).hint()).isEmpty();
-        assertThat(plan(3, ETCD.founded()).hint()).isEmpty();
+        assertThat(plan(3, ETCD.bootstrapped()).hint()).isEmpty();
     }
 
     private static Change plan(int ready, EtcdStack now) {

@@ -39,7 +39,7 @@ class CassandraNodesTest {
     void itGrowsShrinksAndNeedsAPersonForALostDisk() throws IOException {
         try (Scenario scenario = new Scenario("cassandra")) {
             // So that two fit on a node.
-            CassandraStack three = THREE.memory("2Gi").foundingReplicas(3);
+            CassandraStack three = THREE.memory("2Gi").initialReplicas(3);
             start(scenario, three.yaml());
             scenario.update("a fourth node", three.replicas(4).yaml());
             scenario.update("three again", three.yaml());

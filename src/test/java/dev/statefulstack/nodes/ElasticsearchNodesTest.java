@@ -19,7 +19,7 @@ class ElasticsearchNodesTest {
             .replicas(3)
             .tls("elasticsearch-tls")
             .password("elasticsearch-elastic", "password");
-    private static final ElasticsearchStack FOUNDED = THREE.founded();
+    private static final ElasticsearchStack FOUNDED = THREE.bootstrapped();
 
     @Test
     void noAcknowledgedWriteIsLost() throws IOException {

@@ -16,7 +16,7 @@ class EtcdNodesTest {
     private static final String KEYS = "http://etcd.production.svc.cluster.local:2379/v3/kv/";
     private static final String ETCDCTL = "kubectl -n production exec etcd-1 -c etcd -- etcdctl ";
     private static final EtcdStack FOUNDED =
-            StatefulStack.etcd("etcd").namespace("production").founded();
+            StatefulStack.etcd("etcd").namespace("production").bootstrapped();
 
     @Test
     void noAcknowledgedWriteIsLost() throws IOException {
@@ -76,11 +76,11 @@ class EtcdNodesTest {
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("etcd")) {
             EtcdStack small = StatefulStack.etcd("etcd").namespace("production").storage("1Gi");
-            String founded = small.founded().yaml();
+            String founded = small.bootstrapped().yaml();
             Failures failures = new Failures(scenario, "etcd");
             failures.useDisksThatCanFill("1Gi");
             Client client = start(scenario, small.yaml());
-            assertThat(scenario.doctor().out()).containsPattern("note: .*\\.founded\\(\\)");
+            assertThat(scenario.doctor().out()).containsPattern("note: .*\\.bootstrapped\\(\\)");
             // The key has no digit, which would count as a write.
             String large = "{\"key\": \"Zmxvb2Q=\", \"value\": \"" + "AAAA".repeat(200_000) + "\"}";
             failures.allVolumesFull(() -> {
@@ -88,14 +88,14 @@ class EtcdNodesTest {
                     client.ask("POST", KEYS + "put", large);
                 }
             });
-            // Without .founded(), the recovery needs the commands of doctor. They have the same effect as it.
+            // Without .bootstrapped(), the recovery needs the commands of doctor. They have the same effect as it.
             scenario.file("manifests.yaml", founded);
             failures.twoDisksLost();
             scenario.apply(founded);
             failures.twoDisksLost();
             failures.twoDisksLostEmptyPairFirst();
             failures.badChangeAndRevert(
-                    small.founded().env("ETCD_HEARTBEAT_INTERVAL", "1s").yaml(), founded);
+                    small.bootstrapped().env("ETCD_HEARTBEAT_INTERVAL", "1s").yaml(), founded);
         }
     }
 
