@@ -62,6 +62,7 @@ class PublicApiTest {
 
     /** A method with one of these is public only because another package of ours calls it. */
     private static final Set<String> INTERNAL = Set.of(
+            "change.Action",
             "change.Documents",
             "change.Pair",
             "change.Remedy",

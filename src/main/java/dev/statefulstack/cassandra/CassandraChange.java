@@ -1,5 +1,7 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Kubectl;
@@ -115,29 +117,33 @@ public final class CassandraChange implements SystemRules {
                     "and Cassandra " + was + " -> " + is,
                     "two changes: first the version; when every node runs " + is + ", the number of nodes");
         }
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
         if (set.after().replicas() > set.before().replicas()) {
             for (String pod : Kubectl.pods(set.before())) {
-                commands.add(nodetool(set, pod, "cleanup"));
+                commands.add(nodetool(set, pod, "cleanup").deletingData());
             }
             return new ScaleContract(
                     Effect.IN_PLACE,
                     UP,
                     "",
                     Remedy.steps()
-                            .then(Kubectl.rolled(set.after()))
+                            .then(Actions.rolled(set.after()))
                             .after(
                                     "Delete the data that has moved to the new nodes, on one old node after the other.",
                                     commands));
         }
         for (String pod : set.removedPods()) {
-            commands.add(nodetool(set, pod, "decommission"));
+            // The server continues when its client is killed, and a second call reports that with exit code 0.
+            commands.add(nodetool(set, pod, "decommission")
+                    .disrupting()
+                    .repeatedWhile("still decommissioning")
+                    .doneIf("already decommissioned|DECOMMISSIONED state"));
         }
         Remedy remedy = Remedy.steps()
                 .before("Let each node that goes stream its data to the others. This can take hours.", commands)
                 .after(
                         "No node may be down (DN) now.",
-                        List.of(nodetool(set, set.before().firstPod(), "status")));
+                        List.of(nodetool(set, set.before().firstPod(), "status").repeatedWhile("(?m)^DN ")));
         return new ScaleContract(
                 Effect.AT_RISK,
                 DOWN,
@@ -145,8 +151,8 @@ public final class CassandraChange implements SystemRules {
                 remedy.withoutVolumes(set));
     }
 
-    private static String nodetool(StatefulSetPair set, String pod, String command) {
-        return Kubectl.exec(set.after(), pod, CassandraPlanner.CONTAINER, "nodetool", command);
+    private static Action nodetool(StatefulSetPair set, String pod, String command) {
+        return Actions.exec(set.after(), pod, CassandraPlanner.CONTAINER, "nodetool", command);
     }
 
     @Override
@@ -280,11 +286,11 @@ public final class CassandraChange implements SystemRules {
         if (!repairs && is.major() == was.major()) {
             return;
         }
-        List<String> snapshots = new ArrayList<>();
-        List<String> upgrades = new ArrayList<>();
+        List<Action> snapshots = new ArrayList<>();
+        List<Action> upgrades = new ArrayList<>();
         for (String pod : Kubectl.pods(set.before())) {
             snapshots.add(nodetool(set, pod, "snapshot"));
-            upgrades.add(nodetool(set, pod, "upgradesstables"));
+            upgrades.add(nodetool(set, pod, "upgradesstables").endingRollback());
         }
         Remedy remedy = Remedy.steps()
                 .before("Take snapshots. They are the only way back from Cassandra " + is + ".", snapshots);

@@ -109,7 +109,8 @@ final class AddedAndRemoved {
                         Remedy.steps()
                                 .before(
                                         "Select the namespace " + was + ", which the manifests no longer name.",
-                                        List.of(Kubectl.select(was))));
+                                        List.of(Actions.manual(
+                                                "kubectl config set-context --current --namespace=" + Kubectl.word(was)))));
                 return;
             }
         }

@@ -39,7 +39,7 @@ public record Applier(Tool tool, boolean prunes) {
 
     /** Commands that change nothing that the tool manages. */
     private static final Pattern HARMLESS =
-            Pattern.compile("kubectl apply |^kubectl (-n \\S+ )?(exec|get|describe|wait|rollout status) "
+            Pattern.compile("kubectl apply |^sleep |^kubectl (-n \\S+ )?(exec|get|describe|wait|rollout status) "
                     // With a comma it extends a list of options that the manifests set.
                     + "|^kubectl (-n \\S+ )?annotate configmap [^,]*$");
 
@@ -103,7 +103,7 @@ public record Applier(Tool tool, boolean prunes) {
         }
         all.add(new Step(
                 "Pause " + tool + ": it would apply everything at once, or undo some of these steps.",
-                List.of(tool.pause)));
+                List.of(Actions.manual(tool.pause))));
         all.add(new Step("Merge the change, and check out the merged branch.", List.of()));
         all.addAll(steps);
         all.add(new Step(
@@ -111,7 +111,7 @@ public record Applier(Tool tool, boolean prunes) {
                         + (tool == Tool.ARGOCD
                                 ? ", with the options that the application had, such as --self-heal and --auto-prune."
                                 : "."),
-                List.of(tool.goOn)));
+                List.of(Actions.manual(tool.goOn))));
         return all;
     }
 

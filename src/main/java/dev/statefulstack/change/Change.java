@@ -30,6 +30,7 @@ public final class Change {
     private final List<Aside.Told> asides;
     private final Map<String, String> builds;
     private final Redactor redactor;
+    private final ShellLine shell;
 
     private Change(
             List<Verdict> verdicts,
@@ -38,12 +39,14 @@ public final class Change {
             Applier applier,
             List<Aside.Told> asides,
             Map<String, String> builds,
-            Redactor redactor) {
+            Redactor redactor,
+            String context) {
         this.redactor = redactor;
+        shell = new ShellLine(context, redactor::message);
         this.asides = asides;
         this.builds = builds;
         List<Verdict> sorted = new ArrayList<>(verdicts);
-        sorted.replaceAll(verdict -> verdict.redacted(redactor));
+        sorted.replaceAll(verdict -> verdict.redacted(redactor, shell));
         sorted.sort(Comparator.comparing(Verdict::effect).thenComparing(Verdict::severity));
         this.verdicts = List.copyOf(sorted);
         this.applied = applied;
@@ -120,7 +123,8 @@ public final class Change {
                 new Applier(Applier.Tool.KUBECTL, false),
                 asides,
                 after.builds(),
-                Document.redactor(both));
+                Document.redactor(both),
+                "");
     }
 
     /** The same change, where somebody else than you with kubectl applies it. */
@@ -131,7 +135,7 @@ public final class Change {
                 judged.add(applier.judge(verdict));
             }
         }
-        return new Change(judged, applied, hint, applier, asides, builds, redactor);
+        return new Change(judged, applied, hint, applier, asides, builds, redactor, shell.context());
     }
 
     /**
@@ -161,7 +165,14 @@ public final class Change {
                         0));
             }
         });
-        return new Change(judged, applied, hint, applier, asides, builds, redactor);
+        return new Change(judged, applied, hint, applier, asides, builds, redactor, shell.context());
+    }
+
+    /** The same change, whose commands name this context of kubectl. */
+    public Change inContext(String context) {
+        String program = new ShellLine(context, redactor::message).program();
+        String notes = hint.replace("kubectl -n ", program + " -n ");
+        return new Change(verdicts, applied, notes, applier, asides, builds, redactor, context);
     }
 
     /** The rules that verdicts of no particular system name. */
@@ -317,7 +328,8 @@ public final class Change {
     /** The whole procedure, in a safe order; empty where there is nothing to do. */
     public List<Step> steps() {
         List<Step> stops = Procedure.stops(verdicts);
-        return stops.isEmpty() ? applier.around(Kubectl.build(builds, Procedure.steps(verdicts, applied))) : stops;
+        List<Step> steps = stops.isEmpty() ? applier.around(Procedure.steps(verdicts, applied, builds)) : stops;
+        return steps.stream().map(step -> step.printedBy(shell)).toList();
     }
 
     /** A word of caution about how the versions were given; empty where there is none. */

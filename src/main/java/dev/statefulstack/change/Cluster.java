@@ -45,6 +45,7 @@ public final class Cluster {
     private static final int SECONDS = 300;
 
     private final List<String> program = new ArrayList<>();
+    private final String context;
     private final PrintStream err;
 
     /** @param context that of kubectl's configuration, or null for the current one */
@@ -53,7 +54,13 @@ public final class Cluster {
         if (context != null) {
             program.addAll(List.of("--context", context));
         }
+        this.context = context == null ? "" : context;
         this.err = err;
+    }
+
+    /** Empty for the current one. */
+    public String context() {
+        return context;
     }
 
     /**
@@ -66,7 +73,8 @@ public final class Cluster {
         return run(seconds, "", words);
     }
 
-    private Program.Answer run(int seconds, String input, List<String> words) {
+    /** The same with a standard input, which keeps a value out of the arguments. */
+    public Program.Answer run(int seconds, String input, List<String> words) {
         List<String> command = new ArrayList<>(program);
         command.addAll(words);
         return Program.run(command, seconds, input).without(LOG);

@@ -63,8 +63,8 @@ record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersi
                                 .after(
                                         "Restart these pods after the upgrade of the cluster.",
                                         List.of(
-                                                Kubectl.restart(set.after().document()),
-                                                Kubectl.rolled(set.after().document()))));
+                                                Actions.restart(set.after().document()),
+                                                Actions.rolled(set.after().document()))));
             }
         }
         if (passes(32)) {

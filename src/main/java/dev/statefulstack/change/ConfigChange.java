@@ -127,7 +127,7 @@ final class ConfigChange {
         return Remedy.steps()
                 .before(
                         "Exempt the old ConfigMaps from pruning by Argo CD and Flux: pods need them until they are replaced.",
-                        List.of(Kubectl.call(old, words.toArray(String[]::new))));
+                        List.of(Actions.call(old, words.toArray(String[]::new))));
     }
 
     /** Whether it is a key of {@code stringData} that no manifest has any more. */
@@ -146,13 +146,13 @@ final class ConfigChange {
                     Remedy.steps()
                             .after(
                                     "Remove keys that are still in Secrets.",
-                                    List.of(Kubectl.call(
+                                    List.of(Actions.call(
                                             pair.document(),
                                             "patch",
                                             "secret",
                                             pair.name(),
                                             "-p",
-                                            "{\"data\":{\"" + key + "\":null}}"))));
+                                            "{\"data\":{\"" + key + "\":null}}").deletingData())));
         }
         return kept;
     }

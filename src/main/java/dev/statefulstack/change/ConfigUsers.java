@@ -26,10 +26,10 @@ final class ConfigUsers {
     private final List<String> files = new ArrayList<>();
 
     /** Servers restart before their clients, which need them to accept the new value. */
-    private final Set<String> serverRestarts = new LinkedHashSet<>();
+    private final Set<Action> serverRestarts = new LinkedHashSet<>();
 
-    private final Set<String> restarts = new LinkedHashSet<>();
-    private final Set<String> deletions = new LinkedHashSet<>();
+    private final Set<Action> restarts = new LinkedHashSet<>();
+    private final Set<Action> deletions = new LinkedHashSet<>();
     private final List<String> nextRuns = new ArrayList<>();
     private boolean replaced;
     private boolean forNew;
@@ -70,7 +70,7 @@ final class ConfigUsers {
 
     /** Adds the steps after which everybody has read the new values. */
     Remedy restart(Remedy remedy) {
-        List<String> commands = new ArrayList<>(serverRestarts);
+        List<Action> commands = new ArrayList<>(serverRestarts);
         commands.addAll(restarts);
         if (!commands.isEmpty()) {
             remedy.after("Restart the pods that read their configuration only at the start.", commands);
@@ -154,17 +154,17 @@ final class ConfigUsers {
     }
 
     /** A Job runs once, and a CronJob starts new pods anyway. Source: kubectl rollout restart --help. */
-    private void readsLater(Document document, Set<String> commands) {
+    private void readsLater(Document document, Set<Action> commands) {
         if (document.kind().equals("CronJob")) {
             nextRuns.add(document.toString());
             return;
         }
         later.add(document.toString());
         if (document.kind().equals("Job") || document.kind().equals("Pod")) {
-            deletions.add(Kubectl.delete(document));
+            deletions.add(Actions.delete(document).manual());
         } else {
-            commands.add(Kubectl.restart(document));
-            commands.add(Kubectl.rolled(document));
+            commands.add(Actions.restart(document));
+            commands.add(Actions.rolled(document));
         }
     }
 

@@ -74,7 +74,7 @@ final class OtherChange {
         return Remedy.steps()
                 .before(
                         "Keep the disk when the PersistentVolume is deleted.",
-                        List.of(Kubectl.call(before, "patch", "pv", before.name(), "-p", patch)));
+                        List.of(Actions.call(before, "patch", "pv", before.name(), "-p", patch)));
     }
 
     private static boolean isFrozen(String kind, Difference difference) {

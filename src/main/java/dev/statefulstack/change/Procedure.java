@@ -28,17 +28,20 @@ final class Procedure {
     /** The remedies of each object, by its document in the new version. */
     private final IdentityHashMap<Document, List<Remedy>> remedies = new IdentityHashMap<>();
 
-    private final Map<String, Set<String>> before = new LinkedHashMap<>();
-    private final Map<String, Set<String>> awaited = new LinkedHashMap<>();
-    private final Map<String, Set<String>> after = new LinkedHashMap<>();
+    private final Map<String, List<Action>> before = new LinkedHashMap<>();
+    private final Map<String, List<Action>> awaited = new LinkedHashMap<>();
+    private final Map<String, List<Action>> after = new LinkedHashMap<>();
 
     /** What gets rotated passwords first, and what gets them last; by {@link Matching#key}. */
     private final Set<String> servers = new HashSet<>();
 
     private final Set<String> clients = new HashSet<>();
 
-    private Procedure(List<Verdict> verdicts) {
+    private final Map<String, String> builds;
+
+    private Procedure(List<Verdict> verdicts, Map<String, String> builds) {
         this.verdicts = verdicts;
+        this.builds = builds;
     }
 
     /** Where there are any, they are all that is to be done: each is a reason not to apply the change. */
@@ -59,9 +62,24 @@ final class Procedure {
      * What to do, in order.
      *
      * @param applied the documents of the new version that are new or differ
+     * @param builds for each file that kustomize changes on its way to the cluster, the folder that is applied instead
      */
-    static List<Step> steps(List<Verdict> verdicts, List<Document> applied) {
-        return new Procedure(verdicts).steps(applied);
+    static List<Step> steps(List<Verdict> verdicts, List<Document> applied, Map<String, String> builds) {
+        Procedure procedure = new Procedure(verdicts, builds);
+        return procedure.steps(applied).stream().map(procedure::built).toList();
+    }
+
+    private Step built(Step step) {
+        List<Action> actions = new ArrayList<>();
+        for (Action action : step.actions()) {
+            if (action.operation() instanceof Operation.Apply apply && builds.containsKey(apply.source())) {
+                String folder = builds.get(apply.source());
+                actions.add(action.doing(new Operation.Apply(folder, true, apply.selector(), apply.documents())));
+            } else {
+                actions.add(action);
+            }
+        }
+        return new Step(step.title(), Action.distinct(actions));
     }
 
     private List<Step> steps(List<Document> applied) {
@@ -100,24 +118,21 @@ final class Procedure {
     static Step rerun(Document job) {
         StringJoiner labels = new StringJoiner(",");
         Nodes.strings(job.root(), "metadata", "labels").forEach((key, value) -> labels.add(key + "=" + value));
-        String file = file(job);
-        List<String> commands = new ArrayList<>(List.of(Kubectl.delete(job, "--ignore-not-found")));
-        if (!file.isEmpty()) {
-            commands.add(Kubectl.apply(file, labels.toString()));
-        }
+        List<Action> commands = List.of(
+                Actions.delete(job, "--ignore-not-found"), Actions.apply(file(job), labels.toString(), List.of(job)));
         return new Step("Delete " + job + " and apply it again, so that it reads the new values.", commands);
     }
 
     /** Steps with the same title are one. */
-    private static void collect(Collection<Step> steps, Map<String, Set<String>> all) {
+    private static void collect(Collection<Step> steps, Map<String, List<Action>> all) {
         for (Step step : steps) {
-            all.computeIfAbsent(step.title(), title -> new LinkedHashSet<>()).addAll(step.commands());
+            all.computeIfAbsent(step.title(), title -> new ArrayList<>()).addAll(step.actions());
         }
     }
 
-    private static List<Step> listed(Map<String, Set<String>> steps) {
+    private static List<Step> listed(Map<String, List<Action>> steps) {
         List<Step> listed = new ArrayList<>();
-        steps.forEach((title, commands) -> listed.add(new Step(title, List.copyOf(commands))));
+        steps.forEach((title, commands) -> listed.add(new Step(title, commands)));
         return listed;
     }
 
@@ -138,7 +153,7 @@ final class Procedure {
         for (Map.Entry<String, List<Document>> file : files.entrySet()) {
             DeferredClients deferred = DeferredClients.in(file.getValue(), clients, servers);
             if (!deferred.documents().isEmpty()) {
-                last.add(deferred.documents(), Kubectl.apply(file.getKey(), deferred.selector()));
+                last.add(new Operation.Apply(file.getKey(), false, deferred.selector(), List.copyOf(deferred.documents())));
             }
             List<Document> documents = file.getValue().stream()
                     .filter(document -> !deferred.has(document))
@@ -150,7 +165,7 @@ final class Procedure {
                     file.getKey(), documents, setsOfFiles.getOrDefault(file.getKey(), List.of()), deferred.others());
             selections.put(file.getKey(), selection);
             if (selection.hasCommon()) {
-                common.add(selection.commonDocuments(), selection.common());
+                common.add(selection.common());
             }
         }
         if (!common.isEmpty()) {
@@ -167,7 +182,7 @@ final class Procedure {
             Selection selection = selections.get(file(set.document()));
             if (selection != null) {
                 Unit unit = new Unit();
-                unit.add(selection.documentsOf(set), selection.of(set));
+                unit.add(selection.of(set));
                 steps.add(unit.step("Apply " + set.document() + " alone, and wait until its pods are replaced."
                         + (selection.isApart(set) ? "" : " It needs a file of its own for this.")));
             }
@@ -186,25 +201,26 @@ final class Procedure {
 
     /** What is applied at the same time. */
     private final class Unit {
-        /** The documents of each file, and the command that applies them. */
-        private final List<Map.Entry<Collection<Document>, String>> files = new ArrayList<>();
+        private final List<Operation.Apply> files = new ArrayList<>();
 
-        void add(Collection<Document> documents, String command) {
-            files.add(Map.entry(documents, command));
+        void add(Operation.Apply file) {
+            files.add(file);
         }
 
         boolean isEmpty() {
-            return files.stream().allMatch(file -> file.getKey().isEmpty());
+            return files.stream().allMatch(file -> file.documents().isEmpty());
         }
 
         Step step(String title) {
             Set<String> notes = new LinkedHashSet<>();
-            Set<String> stop = new LinkedHashSet<>();
-            Set<String> apply = new LinkedHashSet<>();
-            Set<String> start = new LinkedHashSet<>();
-            Set<String> then = new LinkedHashSet<>();
-            for (Map.Entry<Collection<Document>, String> file : files) {
-                for (Document document : file.getKey()) {
+            // Several documents can share a remedy, and so its actions.
+            Set<Action> stop = new LinkedHashSet<>();
+            Set<Action> apply = new LinkedHashSet<>();
+            Set<Action> start = new LinkedHashSet<>();
+            Set<Action> then = new LinkedHashSet<>();
+            for (Operation.Apply file : files) {
+                boolean deletesData = false;
+                for (Document document : file.documents()) {
                     for (Remedy remedy : remedies.getOrDefault(document, List.of())) {
                         notes.addAll(remedy.notes());
                         stop.addAll(remedy.stop());
@@ -212,13 +228,13 @@ final class Procedure {
                         apply.addAll(remedy.replace());
                         start.addAll(remedy.start());
                         then.addAll(remedy.then());
+                        deletesData |= remedy.deletesData();
                     }
                 }
-                if (!file.getValue().isEmpty()) {
-                    apply.add(file.getValue());
-                }
+                Action action = new Action(file, null);
+                apply.add(deletesData ? action.deletingData() : action);
             }
-            List<String> all = new ArrayList<>(stop);
+            List<Action> all = new ArrayList<>(stop);
             all.addAll(apply);
             all.addAll(start);
             all.addAll(then);
@@ -293,31 +309,32 @@ final class Procedure {
                     : value(document, label).equals(value(set.document(), label));
         }
 
-        String common() {
+        Operation.Apply common() {
             if (label.isEmpty()) {
-                return sets.isEmpty() ? apply("") : "";
+                return apply(sets.isEmpty() ? file : "", "", commonDocuments());
             }
             List<String> values = new ArrayList<>();
             sets.forEach(set -> values.add(value(set.document(), label)));
             // What has no such label belongs to the set without it.
             String labelled = values.remove("") ? label + "," : "";
-            return apply(labelled + label + " notin (" + String.join(",", values) + ")");
+            return apply(file, labelled + label + " notin (" + String.join(",", values) + ")", commonDocuments());
         }
 
         /** Whether the set can be applied without the others. */
         boolean isApart(Workload set) {
-            return file.isEmpty() || !of(set).isEmpty();
+            return file.isEmpty() || !of(set).source().isEmpty();
         }
 
-        String of(Workload set) {
+        Operation.Apply of(Workload set) {
             String value = value(set.document(), label);
             return label.isEmpty()
-                    ? (sets.size() == 1 ? apply("") : "")
-                    : apply(value.isEmpty() ? "!" + label : label + "=" + value);
+                    ? apply(sets.size() == 1 ? file : "", "", documentsOf(set))
+                    : apply(file, value.isEmpty() ? "!" + label : label + "=" + value, documentsOf(set));
         }
 
-        private String apply(String selector) {
-            return Kubectl.apply(file, selector + (selector.isEmpty() || within.isEmpty() ? "" : ",") + within);
+        private Operation.Apply apply(String source, String selector, List<Document> selected) {
+            String both = selector + (selector.isEmpty() || within.isEmpty() ? "" : ",") + within;
+            return new Operation.Apply(source, false, both, selected);
         }
     }
 }

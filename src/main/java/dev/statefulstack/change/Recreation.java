@@ -5,7 +5,6 @@ import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -51,19 +50,19 @@ final class Recreation {
         remedy.replace(
                 before.document() + " is deleted without its pods and volumes, and created again: until then, lost pods"
                         + " are not replaced." + (restarts ? " Then its pods are replaced, one after the other." : ""),
-                List.of(Kubectl.delete(before.document(), "--cascade=orphan")));
+                List.of(Actions.delete(before.document(), "--cascade=orphan")));
         List<String> pods = Kubectl.pods(after);
         pods.retainAll(Kubectl.pods(before));
         if (!addedClaims().isEmpty()) {
             // The controller stops at the first pod, from the lowest ordinal on, whose volumes differ from the claims
             // (events FailedUpdate), so neither a rollout nor a pod behind it goes on before. Tried on 1.34.1.
             Collections.reverse(pods);
-            remedy.then(Kubectl.replace(after, pods));
+            remedy.then(Actions.replace(after, pods));
         } else if (service && subject.below("spec", "template").isEmpty()) {
             // Running pods keep their names under the old Service.
-            remedy.then(Kubectl.replace(after, pods));
+            remedy.then(Actions.replace(after, pods));
         } else {
-            remedy.then(Kubectl.rolled(after));
+            remedy.then(Actions.rolled(after));
         }
         return remedy;
     }
@@ -101,12 +100,12 @@ final class Recreation {
     }
 
     private void grow(Remedy remedy, String claim, String size) {
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
         // The volumes of members that go are not needed.
         List<String> staying = Kubectl.pods(before);
         staying.retainAll(Kubectl.pods(after));
         for (String pod : staying) {
-            commands.add(Kubectl.call(
+            commands.add(Actions.call(
                     before.document(),
                     "patch",
                     "pvc",
@@ -120,21 +119,8 @@ final class Recreation {
         remedy.before("Let the volumes grow. Their storage class needs allowVolumeExpansion: true.", commands);
     }
 
-    /**
-     * Waits until the claims have the size, for 15 minutes at most. {@code kubectl wait} compares texts, but 1024Gi is stored
-     * as 1Ti, and a storage driver may give more than somebody asked for.
-     */
-    private String grown(List<String> claims, String size) {
-        List<String> words = new ArrayList<>(List.of("get", "pvc"));
-        words.addAll(claims);
-        words.addAll(List.of("--no-headers", "-o", "custom-columns=:.status.capacity.storage"));
-        BigDecimal bytes = Objects.requireNonNull(Quantities.parse(size));
-        return "(n=0; until " + Kubectl.call(before.document(), words.toArray(String[]::new))
-                + " | awk '{ u = $1; gsub(/[0-9.]/, \"\", u);"
-                + " if ($1 * (u ~ /i/ ? 1024 : 1000) ^ (index(\" KMGTPE\", substr(u \" \", 1, 1)) - 1) < "
-                + bytes.setScale(0, RoundingMode.UP).toPlainString() + ") less = 1 } END { exit less || NR < "
-                + claims.size() + " }'; do"
-                + " [ $((n += 1)) -lt 180 ] || { echo 'the volumes have not grown' >&2; exit 1; }; sleep 5; done)";
+    private Action grown(List<String> claims, String size) {
+        return Actions.of(before, new Operation.AwaitCapacity(claims, Objects.requireNonNull(Quantities.parse(size))));
     }
 
     private static String size(MapNode claim) {
@@ -153,7 +139,7 @@ final class Recreation {
         missing.forEach((key, value) -> words.add(key + "=" + value));
         remedy.before(
                 "Give the running pods the labels of the new selector.",
-                List.of(Kubectl.call(before.document(), words.toArray(String[]::new))));
+                List.of(Actions.call(before.document(), words.toArray(String[]::new))));
     }
 
     private List<String> addedClaims() {

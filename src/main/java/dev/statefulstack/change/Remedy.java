@@ -2,7 +2,6 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Workload;
-import dev.statefulstack.redact.Redactor;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -20,10 +19,10 @@ public final class Remedy {
     private String fix;
     private final List<Step> before = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final List<String> stop = new ArrayList<>();
-    private final List<String> replace = new ArrayList<>();
-    private final List<String> start = new ArrayList<>();
-    private final List<String> then = new ArrayList<>();
+    private final List<Action> stop = new ArrayList<>();
+    private final List<Action> replace = new ArrayList<>();
+    private final List<Action> start = new ArrayList<>();
+    private final List<Action> then = new ArrayList<>();
     private final Set<Document> reruns = new LinkedHashSet<>();
     private final Set<Step> awaited = new LinkedHashSet<>();
     private final Set<Document> servers = new LinkedHashSet<>();
@@ -32,6 +31,8 @@ public final class Remedy {
     private final List<Workload> inTurn = new ArrayList<>();
     private final Map<Applier.Tool, String> fixes = new EnumMap<>(Applier.Tool.class);
     private Applier.@Nullable Tool preventedBy;
+    private boolean deletesData;
+    private ShellLine shell = ShellLine.PLAIN;
 
     private Remedy(String fix) {
         this.fix = fix;
@@ -47,13 +48,13 @@ public final class Remedy {
     }
 
     /** Before anything is applied. Without commands, people do what the title says, and go on when it is done. */
-    public Remedy before(String title, List<String> commands) {
+    public Remedy before(String title, List<Action> commands) {
         before.add(new Step(title, commands));
         return this;
     }
 
     /** Immediately before the object is applied, such as a deletion of what cannot change. */
-    public Remedy replace(String note, List<String> commands) {
+    public Remedy replace(String note, List<Action> commands) {
         notes.add(note);
         replace.addAll(commands);
         return this;
@@ -61,7 +62,7 @@ public final class Remedy {
 
     /** Deletes an object before it is applied, because it cannot change. */
     Remedy again(Document document) {
-        return replace(document + " is deleted and created again.", List.of(Kubectl.delete(document)));
+        return replace(document + " is deleted and created again.", List.of(Actions.delete(document)));
     }
 
     /**
@@ -74,14 +75,14 @@ public final class Remedy {
             keepVolumes(old, "whenScaled", "has no pods");
         }
         notes.add("All pods of " + old.document() + " stop before, and start with the new settings.");
-        stop.add(Kubectl.call(old.document(), "scale", "statefulset/" + old.name(), "--replicas=0"));
-        stop.add(Kubectl.gone(old, Kubectl.pods(old)));
-        return then(Kubectl.rolled(set.after()));
+        stop.add(Actions.call(old.document(), "scale", "statefulset/" + old.name(), "--replicas=0").disrupting());
+        stop.add(Actions.gone(old, Kubectl.pods(old)));
+        return then(Actions.rolled(set.after()));
     }
 
     /** Scales a StatefulSet up again after {@link #stopFirst}. */
     Remedy startAgain(Workload set) {
-        start.add(Kubectl.call(set.document(), "scale", "statefulset/" + set.name(), "--replicas=" + set.replicas()));
+        start.add(Actions.call(set.document(), "scale", "statefulset/" + set.name(), "--replicas=" + set.replicas()));
         return this;
     }
 
@@ -92,7 +93,7 @@ public final class Remedy {
     }
 
     /** When the servers have been applied, and before their clients are applied or restarted. */
-    Remedy await(String title, List<String> commands) {
+    Remedy await(String title, List<Action> commands) {
         awaited.add(new Step(title, commands));
         return this;
     }
@@ -105,13 +106,13 @@ public final class Remedy {
     }
 
     /** Immediately after the object was applied, before anything else. */
-    public Remedy then(List<String> commands) {
+    public Remedy then(List<Action> commands) {
         then.addAll(commands);
         return this;
     }
 
     /** When everything has been applied. */
-    public Remedy after(String title, List<String> commands) {
+    public Remedy after(String title, List<Action> commands) {
         after.add(new Step(title, commands));
         return this;
     }
@@ -125,15 +126,15 @@ public final class Remedy {
         String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"" + when + "\":\"Retain\"}}}";
         return before(
                 "Keep the volumes when the set " + inWords + ".",
-                List.of(Kubectl.call(set.document(), "patch", "statefulset", set.name(), "-p", patch)));
+                List.of(Actions.call(set.document(), "patch", "statefulset", set.name(), "-p", patch)));
     }
 
     /** Deletes the volumes of members that were removed: they would come back with old data. */
     public Remedy withoutVolumes(StatefulSetPair set) {
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
         for (String pod : set.isClaimDeleted() ? List.<String>of() : set.removedPods()) {
             for (String claim : Recreation.claims(set.before()).keySet()) {
-                commands.add(Kubectl.call(set.before().document(), "delete", "pvc", claim + "-" + pod));
+                commands.add(Actions.call(set.before().document(), "delete", "pvc", claim + "-" + pod).deletingData());
             }
         }
         return commands.isEmpty() ? this : after(RemovedVolumes.title(set), set.keptPods() == 0 ? List.of() : commands);
@@ -141,8 +142,18 @@ public final class Remedy {
 
     /** Deletes an object that is no longer in the manifests, together with all others of them. */
     public Remedy delete(Document document) {
+        Action delete = Actions.delete(document);
+        // Nothing serves the data of a deleted StatefulSet, and a Secret may hold the only key to it.
+        boolean hasData = document.kind().matches("StatefulSet|Secret");
         return after(
-                "Delete what is no longer in the manifests, when nothing needs it.", List.of(Kubectl.delete(document)));
+                "Delete what is no longer in the manifests, when nothing needs it.",
+                List.of(hasData ? delete.deletingData() : delete));
+    }
+
+    /** Applying the object deletes data by itself. */
+    Remedy deletingData() {
+        deletesData = true;
+        return this;
     }
 
     /** Applies these sets one after the other, each when the pods of the previous one are replaced. */
@@ -163,16 +174,14 @@ public final class Remedy {
         return this;
     }
 
-    /** Removes the secrets of the manifests from each sentence and command. */
-    Remedy redact(Redactor redactor) {
-        fix = redactor.message(fix);
-        fixes.replaceAll((tool, instead) -> redactor.message(instead));
-        for (List<String> lines : List.of(notes, stop, replace, start, then)) {
-            lines.replaceAll(redactor::message);
-        }
-        UnaryOperator<Step> redacted = step -> new Step(
-                redactor.message(step.title()),
-                step.commands().stream().map(redactor::message).toList());
+    /** Removes the secrets of the manifests from each sentence. Actions keep theirs, and are redacted when printed. */
+    Remedy redact(ShellLine printer) {
+        shell = printer;
+        UnaryOperator<String> redaction = printer.redaction();
+        fix = redaction.apply(fix);
+        fixes.replaceAll((tool, instead) -> redaction.apply(instead));
+        notes.replaceAll(redaction);
+        UnaryOperator<Step> redacted = step -> new Step(redaction.apply(step.title()), step.actions());
         before.replaceAll(redacted);
         after.replaceAll(redacted);
         List<Step> waits = awaited.stream().map(redacted).toList();
@@ -194,23 +203,24 @@ public final class Remedy {
         }
         before.forEach(step -> add(step, lines));
         notes.forEach(note -> lines.add("# " + note));
-        lines.addAll(stop);
-        lines.addAll(replace);
-        lines.addAll(start);
-        lines.addAll(then);
+        List.of(stop, replace, start, then).forEach(actions -> lines.addAll(shell.of(actions)));
         reruns.forEach(job -> add(Procedure.rerun(job), lines));
         awaited.forEach(step -> add(step, lines));
         after.forEach(step -> add(step, lines));
         return lines;
     }
 
-    private static void add(Step step, List<String> lines) {
+    private void add(Step step, List<String> lines) {
         lines.add("# " + step.title());
-        lines.addAll(step.commands());
+        lines.addAll(shell.of(step.actions()));
     }
 
     public List<Step> before() {
         return before;
+    }
+
+    boolean deletesData() {
+        return deletesData;
     }
 
     List<String> notes() {
@@ -218,16 +228,16 @@ public final class Remedy {
     }
 
     /** Commands that come before those of {@link #replace()}: nobody can stop a set that is already deleted. */
-    List<String> stop() {
+    List<Action> stop() {
         return stop;
     }
 
-    List<String> replace() {
+    List<Action> replace() {
         return replace;
     }
 
     /** Commands that come before those of {@link #then()}, which wait for pods. */
-    List<String> start() {
+    List<Action> start() {
         return start;
     }
 
@@ -247,7 +257,7 @@ public final class Remedy {
         return clients;
     }
 
-    List<String> then() {
+    List<Action> then() {
         return then;
     }
 

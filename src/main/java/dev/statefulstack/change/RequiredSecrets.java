@@ -38,7 +38,7 @@ final class RequiredSecrets {
                 keySteps.add(new Step(
                         "New pods start only if the Secret " + secret + " has "
                                 + (keys.size() == 1 ? "the key " : "the keys ") + String.join(", ", keys) + ".",
-                        List.of(Kubectl.call(after.document(), "describe", "secret", secret))));
+                        List.of(Actions.call(after.document(), "describe", "secret", secret))));
             }
         });
         if (!missing.isEmpty()) {
@@ -46,9 +46,9 @@ final class RequiredSecrets {
             words.addAll(missing);
             remedy.before(
                     "New pods start only if these Secrets exist. Create those that are not found.",
-                    List.of(Kubectl.call(after.document(), words.toArray(String[]::new))));
+                    List.of(Actions.call(after.document(), words.toArray(String[]::new))));
         }
-        keySteps.forEach(step -> remedy.before(step.title(), step.commands()));
+        keySteps.forEach(step -> remedy.before(step.title(), step.actions()));
         return remedy;
     }
 

@@ -200,7 +200,7 @@ public final class RotationVerdicts {
         words.addAll(credential.command());
         remedy.before(
                 "Change the " + credential.name() + " in " + server + " first. " + credential.instructions(),
-                List.of(Kubectl.call(server, words.toArray(String[]::new))));
+                List.of(Actions.call(server, words.toArray(String[]::new)).manual()));
     }
 
     private void job(Rotation rotation) {
@@ -218,7 +218,7 @@ public final class RotationVerdicts {
                 rotation,
                 remedy.await(
                         "Wait until " + job + " has written the passwords.",
-                        List.of(Kubectl.call(
+                        List.of(Actions.await(
                                 job, "wait", "job/" + job.name(), "--for=condition=Complete", "--timeout=15m"))));
     }
 
@@ -237,7 +237,7 @@ public final class RotationVerdicts {
                             .await(
                                     "Wait about two minutes, until the kubelet has updated the mounted Secret of "
                                             + rotation.pair().document() + ".",
-                                    List.of()));
+                                    List.of(Actions.sleep(120))));
         } else if (rotation.isMoved()) {
             clientsLast(rotation, draft(Effect.IN_PLACE, ROTATED, rotation, Remedy.steps()));
         }

@@ -72,7 +72,9 @@ final class ScaleChange {
                 contract.rule(),
                 difference,
                 contract.what().isEmpty() ? text : text + "\n" + contract.what(),
-                contract.remedy());
+                set.isClaimDeleted() && !set.removedPods().isEmpty()
+                        ? contract.remedy().deletingData()
+                        : contract.remedy());
     }
 
     private static String pods(StatefulSetPair set) {
@@ -101,7 +103,7 @@ final class ScaleChange {
         Workload before = set.before();
         Workload after = set.after();
         if (after.replicas() > before.replicas()) {
-            return new ScaleContract(Effect.IN_PLACE, UP, "", Remedy.steps().then(Kubectl.rolled(after)));
+            return new ScaleContract(Effect.IN_PLACE, UP, "", Remedy.steps().then(Actions.rolled(after)));
         }
         Remedy remedy = Remedy.steps()
                 .before("Have the system move data and votes away from " + shown(set.removedPods()) + ".", List.of());
@@ -118,7 +120,7 @@ final class ScaleChange {
                 majority(set.before(), set.after()),
                 Remedy.fix("change the number of members first, and everything else when all have joined")
                         .before(first, List.of())
-                        .then(Kubectl.rolled(set.after())));
+                        .then(Actions.rolled(set.after())));
     }
 
     private static String majority(Workload before, Workload after) {

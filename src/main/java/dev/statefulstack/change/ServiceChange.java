@@ -207,7 +207,7 @@ final class ServiceChange {
                 .replace(
                         after + " is deleted and created again: its names do not resolve in between, and caches may"
                                 + " remember that for 30 seconds.",
-                        List.of(Kubectl.delete(after)));
+                        List.of(Actions.delete(after)));
     }
 
     private void loadBalancerClass(Difference difference) {

@@ -47,7 +47,7 @@ record ServiceLeft(Versions versions, Pair pair, ServiceDocument service) {
         return Remedy.steps()
                 .before(
                         "Let Services that stay behind find their ports by number.",
-                        List.of(Kubectl.call(
+                        List.of(Actions.call(
                                 service.document(), "patch", "service", service.name(), "--type=json", "-p", patch)));
     }
 

@@ -136,8 +136,8 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                 : remedy.after(
                         "When you are sure that you do not go back, let Helm forget the release. Do not uninstall it: Helm"
                                 + " would delete these objects.",
-                        List.of(Kubectl.call(
-                                before.document(), "delete", "secret", "-l", "owner=helm,name=" + release)));
+                        List.of(Actions.call(
+                                before.document(), "delete", "secret", "-l", "owner=helm,name=" + release).endingRollback()));
     }
 
     private List<Difference> fieldsLeft() {
@@ -217,7 +217,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                                 ROLLS_HELD,
                                 difference.at(subject.pair()),
                                 difference.values() + "; those that are not at the latest template: " + rollout.text(),
-                                Remedy.steps().then(Kubectl.rolled(after)),
+                                Remedy.steps().then(Actions.rolled(after)),
                                 0));
             } else {
                 subject.inPlace(difference, "");
@@ -254,7 +254,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                             ROLLS_HELD,
                             difference.at(subject.pair()),
                             difference.values() + "; those that are not at the latest template: " + released.text(),
-                            Remedy.steps().then(Kubectl.rolled(after)),
+                            Remedy.steps().then(Actions.rolled(after)),
                             pods.size()));
         } else {
             subject.inPlace(difference, "more pods take the new template");

@@ -2,16 +2,62 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Printable;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/**
- * One step of a procedure.
- *
- * @param title a sentence that says what it is for
- * @param commands to be pasted together; none where a person has to do it
- */
-public record Step(String title, List<String> commands) {
-    public Step {
-        title = Printable.line(title);
-        commands = List.copyOf(commands);
+/** One step of a procedure. {@code plan} prints its actions, and {@code apply} runs them. */
+public final class Step {
+    private final String title;
+    private final List<Action> actions;
+    private final ShellLine shell;
+
+    /** Without actions, a person does what the title says. */
+    Step(String title, List<Action> actions) {
+        this(title, actions.isEmpty() ? List.of(Actions.manual("")) : actions, ShellLine.PLAIN);
+    }
+
+    private Step(String title, List<Action> actions, ShellLine shell) {
+        this.title = Printable.line(title);
+        this.actions = List.copyOf(actions);
+        this.shell = shell;
+    }
+
+    Step printedBy(ShellLine other) {
+        return new Step(title, actions, other);
+    }
+
+    /** A sentence that says what the step is for. */
+    public String title() {
+        return title;
+    }
+
+    /** Shell commands, to be pasted together; none where a person has to do it. */
+    public List<String> commands() {
+        return shell.of(actions);
+    }
+
+    /** At least one. */
+    public List<Action> actions() {
+        return actions;
+    }
+
+    /** The shell command of one of the actions, without secrets; empty if it has none. */
+    public String command(Action action) {
+        return shell.of(action);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Step step && title.equals(step.title) && commands().equals(step.commands());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(title, commands());
+    }
+
+    @Override
+    public String toString() {
+        return "Step[title=" + title + ", commands=" + commands() + "]";
     }
 }

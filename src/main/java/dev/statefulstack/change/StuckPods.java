@@ -64,8 +64,8 @@ final class StuckPods {
             return;
         }
         List<String> names = stuck.stream().map(Document::name).toList();
-        List<String> commands = new ArrayList<>(List.of(delete(stuck, names)));
-        commands.addAll(Kubectl.rolled(set));
+        List<Action> commands = new ArrayList<>(List.of(delete(stuck, names)));
+        commands.addAll(Actions.rolled(set));
         verdicts.add(
                 Effect.IGNORED,
                 ClusterState.STUCK,
@@ -95,7 +95,7 @@ final class StuckPods {
         return !isOfCurrent || (fails(pod) && pods.stream().noneMatch(other -> isUpdated(other) && !isReady(other)));
     }
 
-    private String delete(List<Document> stuck, List<String> names) {
+    private Action delete(List<Document> stuck, List<String> names) {
         List<String> words = new ArrayList<>(List.of("delete", "pod"));
         if (stored.isParallel() && getsNewTemplate) {
             // The controller may be faster: the revisions spare the pods that it has replaced by then.
@@ -107,7 +107,7 @@ final class StuckPods {
         } else {
             words.addAll(names);
         }
-        return Kubectl.call(stored.document(), words.toArray(String[]::new));
+        return Actions.call(stored.document(), words.toArray(String[]::new));
     }
 
     private boolean isUpdated(Document pod) {

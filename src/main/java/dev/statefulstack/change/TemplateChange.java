@@ -38,7 +38,7 @@ final class TemplateChange {
                     RequiredSecrets.check(set.pair(), rotations)
                             .after(
                                     "Replace the pods of " + after.document() + " when it suits you.",
-                                    Kubectl.replace(after, rollout.pods())));
+                                    Actions.replace(after, rollout.pods())));
             return;
         }
         subject.verdicts()
@@ -49,7 +49,7 @@ final class TemplateChange {
                         rollout.pods().isEmpty()
                                 ? fields(differences) + "\nall pods above the partition are new, so none is replaced"
                                 : fields(differences) + "\n" + rollout.text(),
-                        RequiredSecrets.check(set.pair(), rotations).then(Kubectl.rolled(after)),
+                        RequiredSecrets.check(set.pair(), rotations).then(Actions.rolled(after)),
                         rollout.pods().size()));
     }
 

@@ -121,7 +121,7 @@ final class UnknownSystem {
                                         + " who copies data to them, and may clients reach "
                                         + (added.size() == 1 ? added.get(0) : "them") + " before that?",
                                 List.of())
-                        .then(Kubectl.rolled(set.after())));
+                        .then(Actions.rolled(set.after())));
     }
 
     // ---- other peers

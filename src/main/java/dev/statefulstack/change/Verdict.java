@@ -41,9 +41,9 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
     }
 
     /** The same without the secrets of the manifests. */
-    Verdict redacted(Redactor redactor) {
+    Verdict redacted(Redactor redactor, ShellLine shell) {
         Spot shown = new Spot(spot.object(), redactor.message(spot.path()), spot.before(), spot.after());
-        return new Verdict(effect, rule, shown, redactor.message(what), remedy.redact(redactor), pods);
+        return new Verdict(effect, rule, shown, redactor.message(what), remedy.redact(shell), pods);
     }
 
     /** The same difference where the API server says that it takes it. */

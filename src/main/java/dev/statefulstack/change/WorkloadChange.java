@@ -109,11 +109,11 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
         return Remedy.steps()
                 .replace(
                         after + " is deleted without its pods, and created again.",
-                        List.of(Kubectl.delete(after, "--cascade=orphan")))
-                .then(List.of(Kubectl.rolled(after)))
+                        List.of(Actions.delete(after, "--cascade=orphan")))
+                .then(List.of(Actions.rolled(after)))
                 .after(
                         "Delete the old pods of " + after + ".",
-                        List.of(Kubectl.call(after, "delete", "replicaset,pod", "-l", labels.toString())));
+                        List.of(Actions.call(after, "delete", "replicaset,pod", "-l", labels.toString())));
     }
 
     private void rolls() {
@@ -139,7 +139,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
                                 .then(
                                         paused || strategy.equals("OnDelete")
                                                 ? List.of()
-                                                : List.of(Kubectl.rolled(after))),
+                                                : List.of(Actions.rolled(after))),
                         paused ? 0 : pods));
     }
 

@@ -26,7 +26,7 @@ final class YoungPods {
         if (!set.isParallel() || seconds == 0 || ready <= available || unavailable < 2) {
             return rollout;
         }
-        String wait = Kubectl.call(
+        Action wait = Actions.await(
                 stored,
                 "wait",
                 "statefulset/" + set.name(),

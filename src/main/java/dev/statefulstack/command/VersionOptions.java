@@ -41,7 +41,9 @@ final class VersionOptions {
         Change change(KubernetesVersion from, KubernetesVersion to) {
             return cluster == null
                     ? Systems.change(old, now, from, to)
-                    : Systems.change(cluster.stored(now), now, from, to).judgedByServer(cluster.judge(now));
+                    : Systems.change(cluster.stored(now), now, from, to)
+                            .judgedByServer(cluster.judge(now))
+                            .inContext(cluster.context());
         }
     }
 

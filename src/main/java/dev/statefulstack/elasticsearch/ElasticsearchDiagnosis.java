@@ -92,16 +92,25 @@ final class ElasticsearchDiagnosis {
     }
 
     private static Health ask(Server server, List<String> paths, String answer, Function<String, List<Fact>> facts) {
-        List<String> program = new ArrayList<>(List.of("curl", "-sSk"));
-        if (server.variable("ELASTIC_PASSWORD") != null) {
-            // The password stays in the pod, and out of the arguments of programs.
-            String login = "echo \"Authorization: Basic $(printf elastic:%s \"$ELASTIC_PASSWORD\" | base64 -w0)\"";
-            program = new ArrayList<>(List.of("sh", "-c", login + " | curl -sSk -H @- \"$@\"", "sh"));
-        }
+        List<String> program = curl(server, "-sSk");
         for (String path : paths) {
             program.add((server.isHttps() ? "https" : "http") + "://localhost:9200/" + path);
         }
         return Health.of(Nodes.text(server.container(), "name"), program, answer, facts);
+    }
+
+    /** Whether {@link #curl} can authenticate. */
+    static boolean knowsPassword(Server server) {
+        return server.variable("ELASTIC_PASSWORD") != null;
+    }
+
+    /** curl in a pod, ready for more arguments. The password stays in the pod, and out of the arguments of programs. */
+    static List<String> curl(Server server, String options) {
+        String login = "echo \"Authorization: Basic $(printf elastic:%s \"$ELASTIC_PASSWORD\" | base64 -w0)\"";
+        return new ArrayList<>(
+                knowsPassword(server)
+                        ? List.of("sh", "-c", login + " | curl " + options + " -H @- \"$@\"", "sh")
+                        : List.of("curl", options));
     }
 
     /** The status is that of the cluster, whichever member reports it. */

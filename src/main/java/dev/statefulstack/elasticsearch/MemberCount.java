@@ -1,13 +1,18 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.Kubectl;
+import dev.statefulstack.change.Operation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Nodes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What another number of members asks of people. */
 final class MemberCount {
@@ -43,12 +48,12 @@ final class MemberCount {
                             Effect.IN_PLACE,
                             server.stopped(UP),
                             "",
-                            Remedy.steps().then(Kubectl.rolled(set.after())));
+                            Remedy.steps().then(Actions.rolled(set.after())));
         }
         String removed = String.join(",", set.removedPods());
         // Else shards return to a member that is about to stop.
-        Remedy remedy = Remedy.steps().then(List.of(Kubectl.gone(set.before(), set.removedPods())));
-        String password = server.hasPassword()
+        Remedy remedy = Remedy.steps().then(List.of(Actions.gone(set.before(), set.removedPods())));
+        String password = needsPassword(server)
                 ? " Set PASSWORD to the password of " + server.product().admin() + " before."
                 : "";
         if (server.isData()) {
@@ -56,7 +61,7 @@ final class MemberCount {
                     "Move the shards away from " + removed + ", and go on when the list shows none there." + password,
                     List.of(
                             curl(server, "PUT", "_cluster/settings", allocation("\"" + removed + "\"")),
-                            curl(server, "GET", "_cat/allocation?v", "")));
+                            curl(server, "GET", "_cat/allocation?v", "").repeatedWhile(withShards(set.removedPods()))));
             remedy.after(
                     "Let shards go everywhere again.",
                     List.of(curl(server, "PUT", "_cluster/settings", allocation("null"))));
@@ -64,7 +69,7 @@ final class MemberCount {
         if (server.isMaster()) {
             remedy.before(
                     "Exclude " + removed + " from voting." + password,
-                    List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "")));
+                    List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "").disrupting()));
             remedy.after(
                     "Forget the exclusions when the pods are gone.",
                     List.of(curl(server, "DELETE", "_cluster/voting_config_exclusions", "")));
@@ -94,18 +99,32 @@ final class MemberCount {
         return "{\"persistent\":{\"cluster.routing.allocation.exclude._name\":" + names + "}}";
     }
 
-    private static String curl(Server server, String method, String path, String body) {
+    /** A row of {@code _cat/allocation} begins with the number of shards. */
+    private static String withShards(List<String> pods) {
+        return pods.stream()
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|", "(?m)^ *[1-9][0-9]* .* (", ")( |$)"));
+    }
+
+    private static boolean needsPassword(Server server) {
+        return server.hasPassword() && !ElasticsearchDiagnosis.knowsPassword(server);
+    }
+
+    private static Action curl(Server server, String method, String path, String body) {
         boolean tls = server.isHttps();
-        // The shell puts the password in, so these words are not quoted as others are.
-        return Kubectl.exec(
-                        server.set(),
-                        server.set().firstPod(),
-                        Nodes.text(server.container(), "name"),
-                        "curl",
-                        "--fail-with-body",
-                        tls ? "-sk" : "-s")
-                + (server.hasPassword() ? " -u \"" + server.product().admin() + ":$PASSWORD\"" : "")
-                + " -X " + method + " '" + (tls ? "https" : "http") + "://localhost:9200/" + path + "'"
-                + (body.isEmpty() ? "" : " -H 'Content-Type: application/json' -d '" + body + "'");
+        List<String> request = new ArrayList<>(
+                List.of("-X", method, (tls ? "https" : "http") + "://localhost:9200/" + path));
+        if (!body.isEmpty()) {
+            request.addAll(List.of("-H", "Content-Type: application/json", "-d", body));
+        }
+        List<String> program = ElasticsearchDiagnosis.curl(server, tls ? "-sk" : "-s");
+        program.add("--fail-with-body");
+        program.addAll(request);
+        Operation.Exec exec =
+                new Operation.Exec(server.set().firstPod(), Nodes.text(server.container(), "name"), program, List.of());
+        String login = "-u \"" + server.product().admin() + ":$PASSWORD\"";
+        return needsPassword(server)
+                ? Actions.of(server.set(), new Operation.ExecInShell(exec, login)).manual()
+                : Actions.of(server.set(), exec);
     }
 }

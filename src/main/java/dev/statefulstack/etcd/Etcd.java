@@ -1,8 +1,10 @@
 package dev.statefulstack.etcd;
 
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Ending;
 import dev.statefulstack.change.Health;
-import dev.statefulstack.change.Kubectl;
+import dev.statefulstack.change.Operation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.RunningNotes;
 import dev.statefulstack.change.StatefulSetPair;
@@ -17,6 +19,7 @@ import dev.statefulstack.system.SystemSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** What is true of etcd's members, with the official image. */
 public final class Etcd {
@@ -41,6 +44,9 @@ public final class Etcd {
     /** Source: etcd-io/etcd server/etcdserver/bootstrap.go recoverSnapshot, openWALFromSnapshot. */
     private static final String DAMAGED =
             "failed to recover v3 backend from snapshot|failed to read WAL, cannot be repaired";
+
+    /** etcd refuses to change its members until all have been connected for five seconds. */
+    private static final String TOO_EARLY = "unhealthy cluster";
 
     public static final SystemSpec SPEC = SystemSpec.of("etcd")
             // etcd-io/website op-guide/runtime-configuration, downgrades/downgrade_3_6.
@@ -116,11 +122,14 @@ public final class Etcd {
                                     + " found another one");
         }
         String added = set.addedPods().get(0);
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
         for (String member : setting(now, "--initial-cluster").split(",", -1)) {
             if (member.startsWith(added + "=")) {
                 String url = member.substring(added.length() + 1);
-                commands.add(etcdctl(set, now, "member", "add", added, "--peer-urls=" + url));
+                commands.add(Actions.of(set.before(), etcdctl(set, now, "member", "add", added, "--peer-urls=" + url))
+                        .disrupting()
+                        .repeatedWhile(TOO_EARLY)
+                        .doneIf("Peer URLs already exists"));
             }
         }
         return Remedy.steps().before("Tell the cluster about " + added + ", with etcdctl member add.", commands);
@@ -133,12 +142,13 @@ public final class Etcd {
         }
         Server now = SPEC.servers(set.after()).get(0);
         String removed = set.removedPods().get(0);
-        // The command takes an id, which only the cluster knows. The image has no shell, so it is picked out here.
-        String id = etcdctl(set, now, "member", "list") + " | grep ', " + removed + ",' | cut -d, -f1";
+        // The command takes an id, which only the cluster knows.
+        Operation remove = new Operation.ExecWithId(
+                etcdctl(set, now, "member", "remove"), etcdctl(set, now, "member", "list"), ", " + removed + ",");
         return Remedy.steps()
                 .before(
                         "Have the cluster forget " + removed + ".",
-                        List.of(etcdctl(set, now, "member", "remove") + " \"$(" + id + ")\""))
+                        List.of(Actions.of(set.before(), remove).disrupting().repeatedWhile(TOO_EARLY)))
                 .withoutVolumes(set);
     }
 
@@ -152,11 +162,21 @@ public final class Etcd {
                         .before(SNAPSHOT, List.of())
                         .before(
                                 "Let the cluster go back. This works for one minor version, from 3.6 on.",
-                                List.of(etcdctl(
-                                        set, now, "downgrade", "enable", version.major() + "." + version.minor())))
+                                List.of(Actions.of(set.before(), etcdctl(set, now, "downgrade", "enable", series(version)))
+                                        .doneIf("downgrade job in progress")))
                         .before(
                                 "Go on when STORAGE VERSION is the older version for all members.",
-                                List.of(etcdctl(set, now, "endpoint", "status", "--cluster", "--write-out=table")));
+                                List.of(Actions.of(set.before(), etcdctl(set, now, "endpoint", "status", "--cluster", "--write-out=table"))
+                                        .repeatedWhile(otherStorageVersion(version))));
+    }
+
+    private static String series(Version version) {
+        return version.major() + "." + version.minor();
+    }
+
+    /** A row of the status table begins with the endpoint, the id, the version and the storage version. */
+    private static String otherStorageVersion(Version version) {
+        return "(?m)^\\| *http[^|]*\\|[^|]*\\|[^|]*\\| *+(?!" + Pattern.quote(series(version) + ".") + ")";
     }
 
     /** With TLS, the client needs a certificate, and what it says without one is no answer. */
@@ -182,10 +202,10 @@ public final class Etcd {
         return "ETCD_" + flag.substring(2).toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    private static String etcdctl(StatefulSetPair set, Server server, String... words) {
+    private static Operation.Exec etcdctl(StatefulSetPair set, Server server, String... words) {
         List<String> all = new ArrayList<>(List.of("etcdctl"));
         all.addAll(List.of(words));
-        return Kubectl.exec(set.before(), set.before().firstPod(), server.text("name"), all.toArray(String[]::new));
+        return new Operation.Exec(set.before().firstPod(), server.text("name"), all, List.of());
     }
 
     /** Whether the variable is that of a flag which is set as well. */

@@ -1,6 +1,9 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Kubectl;
+import dev.statefulstack.change.Operation;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -54,11 +57,13 @@ final class AdminTools {
                 : "";
     }
 
-    /** A command for the tool, behind the one that writes the configuration with which it connects. */
-    List<String> run(String tool, String... arguments) {
-        List<String> commands = login();
-        commands.add(call(tool, arguments));
-        return commands;
+    /** Writes the configuration with which the tools connect, and then runs these actions. */
+    List<Action> loggedIn(List<Action> actions) {
+        List<Action> all = login();
+        for (Action action : actions) {
+            all.add(all.isEmpty() ? action : action.needingPrevious());
+        }
+        return all;
     }
 
     /**
@@ -80,18 +85,15 @@ final class AdminTools {
         return line.startsWith("sasl.jaas.config=") && !line.contains("${");
     }
 
-    @SuppressWarnings("OrphanedFormatString") // It is for the shell.
-    private List<String> login() {
-        List<String> commands = new ArrayList<>();
+    private List<Action> login() {
+        List<Action> actions = new ArrayList<>();
         List<String> lines = isPlaintext() ? List.of() : lines();
         if (!lines.isEmpty()) {
-            StringBuilder command = new StringBuilder("printf '%s\\n' security.protocol=").append(protocol);
-            for (String line : lines) {
-                command.append(' ').append(Kubectl.word(line));
-            }
-            commands.add(command + " | " + write(LOGIN));
+            List<String> input = new ArrayList<>(List.of("security.protocol=" + protocol));
+            input.addAll(lines);
+            actions.add(exec(List.of("sh", "-c", "cat > " + LOGIN), input));
         }
-        return commands;
+        return actions;
     }
 
     /** What the listener says of its own key, of the issuer and of its user, as a client has to say it. */
@@ -115,9 +117,14 @@ final class AdminTools {
         return lines;
     }
 
-    private String call(String tool, String... arguments) {
-        return Kubectl.exec(
-                broker.set(), pod, broker.text("name"), words(tool, arguments).toArray(String[]::new));
+    /** A tool's call for a message. */
+    String printed(String tool, String... arguments) {
+        return Actions.printed(loggedIn(List.of(call(tool, arguments))));
+    }
+
+    /** Runs a tool. It needs {@link #loggedIn}. */
+    Action call(String tool, String... arguments) {
+        return exec(words(tool, arguments), List.of());
     }
 
     private List<String> words(String tool, String... arguments) {
@@ -142,59 +149,57 @@ final class AdminTools {
     }
 
     /** The steps after which only these brokers have partitions. {@code add} puts each before or after the apply. */
-    void reassign(String ids, BiConsumer<String, List<String>> add) {
-        List<String> plan = login();
-        plan.add(call("kafka-topics", "--list")
-                + " | sed 's/.*/{\"topic\":\"&\"}/' | paste -sd, - | sed 's/.*/{\"version\":1,\"topics\":[&]}/' | "
-                + write("/tmp/topics.json"));
-        String generate = String.join(
-                " ",
-                words(
-                        "kafka-reassign-partitions",
-                        "--topics-to-move-json-file",
-                        "/tmp/topics.json",
-                        "--broker-list",
-                        ids,
-                        "--generate"));
-        plan.add(shell(generate + " > /tmp/plan.txt && tail -n 1 /tmp/plan.txt | tee /tmp/moves.json"));
-        add.accept("Let Kafka plan which partitions move to brokers " + ids + ", and read the plan." + first(), plan);
-        String moves = "/tmp/moves.json";
+    void reassign(String ids, BiConsumer<String, List<Action>> add) {
+        Action topics = shell(line("kafka-topics", "--list") + " > /tmp/topics.txt"
+                + " && sed \"s/.*/{\\\"topic\\\":\\\"&\\\"}/\" /tmp/topics.txt | paste -sd, -"
+                + " | sed \"s/.*/{\\\"version\\\":1,\\\"topics\\\":[&]}/\" > /tmp/topics.json");
+        String generate = line(
+                "kafka-reassign-partitions",
+                "--topics-to-move-json-file",
+                "/tmp/topics.json",
+                "--broker-list",
+                ids,
+                "--generate");
+        Action plan = shell(generate + " > /tmp/plan.txt && tail -n 1 /tmp/plan.txt | tee /tmp/moves.json");
         add.accept(
-                "Move the partitions.",
-                List.of(call("kafka-reassign-partitions", "--reassignment-json-file", moves, "--execute")));
+                "Let Kafka plan which partitions move to brokers " + ids + ", and read the plan." + first(),
+                loggedIn(List.of(topics, plan)));
+        add.accept("Move the partitions.", List.of(move("--execute").repeatedWhile("existing partition assignment")));
         add.accept(
                 "Repeat this until it shows that everything is completed. It also removes limits of the rate.",
-                List.of(call("kafka-reassign-partitions", "--reassignment-json-file", moves, "--verify")));
+                List.of(move("--verify").repeatedWhile("still in progress").failedIf(" rather than ")));
+    }
+
+    /** The tool refuses an empty plan, which is what a cluster without topics gets. */
+    private Action move(String option) {
+        return call("kafka-reassign-partitions", "--reassignment-json-file", "/tmp/moves.json", option)
+                .needingPrevious()
+                .doneIf("reassignment list cannot be empty");
     }
 
     /**
      * Raises each feature to what the release has, which its tool knows. Not kraft.version: it makes the list of voters a dynamic one,
      * for ever. Source: KIP-584, KIP-1022; Kafka 4.4.0, tried.
      */
-    List<String> raiseFeatures(String release) {
+    Action raiseFeatures(String release) {
         // Up to 4.2, the tool also wants the address of a server for this. Source: KAFKA-19749.
-        List<String> mapping = words("kafka-features", "version-mapping", "--release-version", release);
-        List<String> commands = login();
-        commands.add(shell(String.join(" ", words("kafka-features", "upgrade")) + " $(" + String.join(" ", mapping)
-                + " | sed \"/^kraft/d; s/ .*//; s/^/--feature /\")"));
-        return commands;
+        String mapping = line("kafka-features", "version-mapping", "--release-version", release);
+        return shell(line("kafka-features", "upgrade") + " $(" + mapping
+                + " | sed \"/^kraft/d; s/ .*//; s/^/--feature /\")");
     }
 
-    private String write(String file) {
-        return Kubectl.call(
-                broker.set().document(),
-                "exec",
-                "-i",
-                pod,
-                "-c",
-                broker.text("name"),
-                "--",
-                "sh",
-                "-c",
-                "cat > " + file);
+    /** A tool's call as a part of a script. */
+    private String line(String tool, String... arguments) {
+        return String.join(
+                " ", words(tool, arguments).stream().map(Kubectl::word).toList());
     }
 
-    private String shell(String script) {
-        return Kubectl.exec(broker.set(), pod, broker.text("name"), "sh", "-c", script);
+    private Action shell(String script) {
+        return exec(List.of("sh", "-c", script), List.of());
+    }
+
+    private Action exec(List<String> program, List<String> input) {
+        Action action = Actions.of(broker.set(), new Operation.Exec(pod, broker.text("name"), program, input));
+        return first().isEmpty() ? action : action.manual();
     }
 }

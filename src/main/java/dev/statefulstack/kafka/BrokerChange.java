@@ -1,5 +1,7 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Documents;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Kubectl;
@@ -44,7 +46,7 @@ final class BrokerChange {
 
     /** Kafka leaves existing partitions where they are. */
     private static Remedy use(Workload set, Server server, String ids) {
-        Remedy remedy = Remedy.steps().then(Kubectl.rolled(set));
+        Remedy remedy = Remedy.steps().then(Actions.rolled(set));
         new AdminTools(server).reassign(ids, remedy::after);
         return remedy;
     }
@@ -72,11 +74,14 @@ final class BrokerChange {
     private static Remedy leaving(Remedy remedy, Server leaving, List<String> pods, Server staying, String ids) {
         AdminTools tools = new AdminTools(staying);
         tools.reassign(ids, remedy::before);
-        List<String> commands = new ArrayList<>(List.of(Kubectl.gone(leaving.set(), pods)));
+        List<Action> unregister = new ArrayList<>();
         for (String pod : pods) {
             int ordinal = Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
-            commands.addAll(tools.run("kafka-cluster", "--id", Integer.toString(leaving.idOf(ordinal))));
+            unregister.add(tools.call("kafka-cluster", "--id", Integer.toString(leaving.idOf(ordinal)))
+                    .doneIf("not (currently )?registered"));
         }
+        List<Action> commands = new ArrayList<>(List.of(Actions.gone(leaving.set(), pods)));
+        commands.addAll(tools.loggedIn(unregister));
         return remedy.after("Let the controllers forget the removed brokers." + tools.first(), commands);
     }
 

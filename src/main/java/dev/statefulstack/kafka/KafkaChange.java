@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.change.Documents;
 import dev.statefulstack.change.Effect;
@@ -266,6 +267,9 @@ public final class KafkaChange implements SystemRules {
         private void newer(Version was, Version is) {
             String release = is.major() + "." + is.minor();
             AdminTools tools = tools(after, versions.after());
+            Action upgrade = is.major() < 4
+                    ? tools.call("kafka-features", "upgrade", "--metadata", release)
+                    : tools.raiseFeatures(release);
             verdicts.add(
                     Effect.IN_PLACE,
                     NEWER,
@@ -277,9 +281,7 @@ public final class KafkaChange implements SystemRules {
                                             + " and all works, let the cluster use the new"
                                             + " features. There is no way back to " + was + " afterwards."
                                             + tools.first(),
-                                    is.major() < 4
-                                            ? tools.run("kafka-features", "upgrade", "--metadata", release)
-                                            : tools.raiseFeatures(release)));
+                                    tools.loggedIn(List.of(upgrade.endingRollback()))));
         }
 
         void image() {
@@ -307,8 +309,7 @@ public final class KafkaChange implements SystemRules {
                         set.image(KafkaPlanner.CONTAINER, before, after),
                         "Kafka " + was + " -> " + is,
                         "this works only if the older version knows the cluster's metadata.version, which this tells: "
-                                + String.join(
-                                        " && ", tools(before, versions.before()).run("kafka-features", "describe")));
+                                + tools(before, versions.before()).printed("kafka-features", "describe"));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Remedy;
@@ -64,9 +65,9 @@ final class RemovedUsers {
     }
 
     private static void report(StatefulSetPair set, AdminTools tools, Set<String> users, Verdicts verdicts) {
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
         for (String user : users) {
-            commands.addAll(tools.run(
+            commands.add(tools.call(
                     "kafka-configs",
                     "--alter",
                     "--entity-type",
@@ -74,7 +75,7 @@ final class RemovedUsers {
                     "--entity-name",
                     user,
                     "--delete-config",
-                    Sasl.OWN_USERS.get(0)));
+                    Sasl.OWN_USERS.get(0)).doneIf("does not exist").deletingData());
         }
         verdicts.add(
                 Effect.IGNORED,
@@ -85,6 +86,6 @@ final class RemovedUsers {
                         .after(
                                 "Delete the removed SCRAM users when no client needs them. Their ACLs stay."
                                         + tools.first(),
-                                commands));
+                                tools.loggedIn(commands)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.Pair;
@@ -152,7 +154,7 @@ final class PatroniChange {
                 "the stack's Patroni takes the servers over",
                 steps.after(
                         "Rebuild the indexes of databases whose collations have another version in the new image. Then start the applications.",
-                        List.of(Kubectl.exec(
+                        List.of(Actions.exec(
                                 set.after(),
                                 set.after().firstPod(),
                                 now.text("name"),
@@ -188,7 +190,7 @@ final class PatroniChange {
                         Effect.AT_RISK,
                         ETCD,
                         old.document() + " has the leader lock, and gets other volumes. The members need: " + restart,
-                        Remedy.steps().after("Restart all members when the new etcd is ready.", List.of(restart)));
+                        Remedy.steps().after("Restart all members when the new etcd is ready.", List.of(Actions.call(set.after().document(), "delete", "pod", "-l", selector(server)))));
             }
         }
     }
@@ -226,7 +228,7 @@ final class PatroniChange {
                         Remedy.steps()
                                 .after(
                                         "Give the database to " + next + ". Its tables keep their owners.",
-                                        List.of(Kubectl.exec(
+                                        List.of(Actions.exec(
                                                 set.after(),
                                                 set.after().firstPod(),
                                                 server.text("name"),
@@ -265,9 +267,9 @@ final class PatroniChange {
         if (lowered.isEmpty()) {
             return;
         }
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
         for (String role : List.of("primary", "replica")) {
-            commands.add(Kubectl.exec(
+            commands.add(Actions.exec(
                     set.after(),
                     set.after().firstPod(),
                     server.text("name"),
@@ -276,12 +278,12 @@ final class PatroniChange {
                     server.env(Patroni.SCOPE),
                     "--force",
                     "--role",
-                    role));
+                    role).disrupting());
             if (set.after().replicas() == 1) {
                 break;
             }
             if (role.equals("primary")) {
-                commands.add("sleep 15");
+                commands.add(Actions.sleep(15));
             }
         }
         add(
@@ -368,14 +370,14 @@ final class PatroniChange {
                         server == null
                                 ? List.of()
                                 : List.of(
-                                        Kubectl.exec(
+                                        Actions.exec(
                                                 set.before(),
                                                 pod,
                                                 server.text("name"),
                                                 "sh",
                                                 "-c",
                                                 "stays() { " + stays
-                                                        + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }")))
+                                                        + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }").disrupting()))
                 .withoutVolumes(set);
     }
 }

@@ -1,7 +1,8 @@
 package dev.statefulstack.rabbitmq;
 
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Ending;
-import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
@@ -16,6 +17,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** What is true of RabbitMQ's nodes, with the official image. */
@@ -134,13 +136,13 @@ public final class RabbitMq {
     private RabbitMq() {}
 
     private static Remedy grow(StatefulSetPair set) {
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
         for (String pod : set.addedPods()) {
             commands.addAll(
-                    run(set, set.before().firstPod(), "rabbitmq-queues", "grow", node(set.before(), pod), "all"));
+                    run(set, set.before().firstPod(), grow -> grow.doneIf("already (a )?member"), "rabbitmq-queues", "grow", node(set.before(), pod), "all"));
         }
         return Remedy.steps()
-                .then(Kubectl.rolled(set.after()))
+                .then(Actions.rolled(set.after()))
                 .after("Queues stay on the old nodes. Give quorum queues a replica on the new ones.", commands);
     }
 
@@ -150,17 +152,18 @@ public final class RabbitMq {
      * rabbitmq/rabbitmq-server forget_cluster_node_command.ex, v3.12.14 and v4.3.5.
      */
     private static Remedy shrink(StatefulSetPair set) {
-        List<String> commands = new ArrayList<>();
+        List<Action> commands = new ArrayList<>();
+        UnaryOperator<Action> forget = action -> action.deletingData().doneIf("not in the cluster|not_a_cluster_node");
         List<String> removed = set.removedPods();
         for (String pod : removed) {
             // Of two replicas, both have to agree that one of them goes.
             if (set.after().replicas() == 1 && pod.equals(removed.get(removed.size() - 1))) {
                 commands.addAll(
-                        run(set, set.before().firstPod(), "rabbitmq-queues", "shrink", node(set.before(), pod)));
+                        run(set, set.before().firstPod(), Action::disrupting, "rabbitmq-queues", "shrink", node(set.before(), pod)));
             }
-            commands.addAll(run(set, pod, "rabbitmqctl", "stop_app"));
+            commands.addAll(run(set, pod, Action::disrupting, "rabbitmqctl", "stop_app"));
             commands.addAll(
-                    run(set, set.before().firstPod(), "rabbitmqctl", "forget_cluster_node", node(set.before(), pod)));
+                    run(set, set.before().firstPod(), forget, "rabbitmqctl", "forget_cluster_node", node(set.before(), pod)));
         }
         Version version = SPEC.version(set.before());
         boolean isOld = version != null && !version.isAtLeast(Version.of(3, 13, 0));
@@ -184,14 +187,14 @@ public final class RabbitMq {
             steps.before(
                     "Ask whether 3.13 has its metadata in Khepri. If khepri_db is enabled, do not go on: 4.x cannot read the"
                             + " data. Make a new cluster, and move the messages to it.",
-                    run(set, set.before().firstPod(), "rabbitmqctl", "list_feature_flags", "name", "state"));
+                    run(set, set.before().firstPod(), Action::manual, "rabbitmqctl", "list_feature_flags", "name", "state"));
             steps.before(
                     "Replace mirrored queues, which have a policy with ha-mode, by quorum queues: 4.0 keeps one copy of each.",
                     List.of());
         }
         return steps.before(
                 "Enable all feature flags: a newer version does not start without those of older ones.",
-                run(set, set.before().firstPod(), "rabbitmqctl", "enable_feature_flag", "all"));
+                run(set, set.before().firstPod(), Action::endingRollback, "rabbitmqctl", "enable_feature_flag", "all"));
     }
 
     /** What the pod's node is called; empty where the manifest does not show it. */
@@ -206,11 +209,12 @@ public final class RabbitMq {
     }
 
     /** Runs a program of the image in the pod; nothing where one of the words is not known. */
-    private static List<String> run(StatefulSetPair set, String pod, String... words) {
-        List<String> commands = new ArrayList<>();
+    private static List<Action> run(StatefulSetPair set, String pod, UnaryOperator<Action> how, String... words) {
+        List<Action> commands = new ArrayList<>();
         if (!List.of(words).contains("")) {
             SPEC.servers(set.before())
-                    .forEach(server -> commands.add(Kubectl.exec(set.before(), pod, server.text("name"), words)));
+                    .forEach(server ->
+                            commands.add(how.apply(Actions.exec(set.before(), pod, server.text("name"), words))));
         }
         return commands;
     }

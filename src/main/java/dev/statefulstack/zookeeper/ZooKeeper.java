@@ -1,5 +1,6 @@
 package dev.statefulstack.zookeeper;
 
+import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Ending;
 import dev.statefulstack.change.Fact;
 import dev.statefulstack.change.Health;
@@ -121,7 +122,7 @@ public final class ZooKeeper {
                     .before(
                             "Expect a pause. " + is + " servers need a larger majority than " + was
                                     + ", so in a rolling update those with the new list can wait for ever.",
-                            List.of())
+                            List.of(Actions.notice()))
                     .stopFirst(set);
         }
         return Remedy.steps();
