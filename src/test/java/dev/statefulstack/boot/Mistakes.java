@@ -194,7 +194,7 @@ final class Mistakes {
                     "failed to resolve host \\[elasticsearch-headless.staging.svc.cluster.local\\].*master not discovered",
                     "peer-wrong-namespace"),
             elasticsearch(
-                    "Elasticsearch: founders by full name",
+                    "Elasticsearch: initial master nodes by full DNS name",
                     FOUNDERS,
                     FOUNDERS.replaceAll(
                             "(elasticsearch-\\d)", "$1.elasticsearch-headless.production.svc.cluster.local"),

@@ -116,8 +116,9 @@ class ValkeyBootTest {
             Client client = cluster.client("redis", PASSWORD);
             client.ask("write", "redis-master.production.svc.cluster.local:6379", "order-1", "value-1");
 
-            Pattern commands = Pattern.compile("(?m)^kubectl -n production (scale|exec new-redis-0 --) (.*)$");
-            Matcher command = commands.matcher(Files.readString(Path.of("src/doc/from-bitnami-valkey.md")));
+            Pattern commands = Pattern.compile(
+                    "(?m)^kubectl -n production (scale(?= statefulset new-redis)|exec new-redis-0 --) (.*)$");
+            Matcher command = commands.matcher(Files.readString(Path.of("src/doc/migration.md")));
             while (command.find()) {
                 String words = command.group(2);
                 if (!command.group(1).equals("scale")) {

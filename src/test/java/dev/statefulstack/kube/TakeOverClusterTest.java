@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the pages about releases of charts say to type is typed, with Helm and a real control plane. */
+/** Runs the commands of the migration guide with Helm and a real control plane. */
 class TakeOverClusterTest {
     private static final String NAMESPACE = "moving";
 
@@ -19,7 +19,7 @@ class TakeOverClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"kafka", "zookeeper", "etcd", "cassandra", "elasticsearch", "rabbitmq"})
     void aReleaseMovesAndGoesBackAndMoves(String system, @TempDir Path folder) throws Exception {
-        String page = Files.readString(Path.of("src/doc/from-bitnami-" + system + ".md"));
+        String page = Files.readString(Path.of("src/doc/migration.md"));
         Session session = new Session(cluster, folder);
         Path chart = Files.createDirectories(folder.resolve("chart/templates"));
         Path from = Path.of("src/test/charts", system);
@@ -35,27 +35,35 @@ class TakeOverClusterTest {
         String before = session.run(volumes);
         assertThat(before.split(" ")).hasSize(3);
 
-        session.step(page, "save");
-        session.step(page, "look");
-        session.step(page, "move");
+        // The guide shows these two steps once, for Kafka.
+        session.run(commands(page, "import").replace("kafka", system));
+        session.run(commands(page, "review").replace("kafka", system));
+        session.run(commands(page, system + " cutover"));
         String images =
                 "kubectl -n " + NAMESPACE + " get pods -o jsonpath='{.items[*].metadata.labels.helm\\.sh/chart}' -l"
                         + " app.kubernetes.io/name=" + system;
         assertThat(session.run(images)).isEmpty();
         assertThat(session.run(volumes)).isEqualTo(before);
 
-        session.step(page, "back");
+        session.run(commands(page, system + " rollback"));
         session.run("kubectl -n " + NAMESPACE + " rollout status --timeout=5m statefulset -l app.kubernetes.io/name="
                 + system);
         assertThat(session.run(images).split(" ")).hasSize(3);
         assertThat(session.run(volumes)).isEqualTo(before);
 
-        session.step(page, "move");
-        session.step(page, "-");
+        session.run(commands(page, system + " cutover"));
+        session.run(commands(page, system + " cleanup"));
         assertThat(session.run("helm -n " + NAMESPACE + " list --short --filter '^" + system + "$'"))
                 .isEmpty();
         assertThat(session.run("kubectl diff -f " + system + ".yaml")).isEmpty();
         assertThat(session.run(volumes)).isEqualTo(before);
+    }
+
+    private static String commands(String page, String step) {
+        Matcher block = Pattern.compile("(?s)<!-- run by TakeOverClusterTest: " + step + " -->\n```sh\n(.*?)```")
+                .matcher(page);
+        assertThat(block.find()).as("the step %s", step).isTrue();
+        return block.group(1).replace("production", NAMESPACE);
     }
 
     private record Session(ControlPlane cluster, Path folder) {
@@ -65,16 +73,6 @@ class TakeOverClusterTest {
                     .as("%s\n%s%s", commands, result.out(), result.err())
                     .isZero();
             return result.out();
-        }
-
-        /** All commands of the page that have the name. */
-        void step(String page, String name) {
-            Matcher blocks = Pattern.compile("(?s)<!-- run by TakeOverClusterTest: " + name + " -->\n```sh\n(.*?)```")
-                    .matcher(page);
-            assertThat(blocks.find()).as("the step %s", name).isTrue();
-            do {
-                run(blocks.group(1).replace("production", NAMESPACE));
-            } while (blocks.find());
         }
     }
 }

@@ -31,7 +31,7 @@ class EtcdNodesTest {
                         "pod etcd-0: the container etcd ends again and again.*\\n  why: +the cluster still counts");
                 String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
                         .strip();
-                scenario.type(Pages.block("day-90", "member remove").replace(" ID", " " + id));
+                scenario.type(Pages.block("day-2-operations", "member remove").replace(" ID", " " + id));
                 scenario.deleteDisk("etcd-0");
             });
         }

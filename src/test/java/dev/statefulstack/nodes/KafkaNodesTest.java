@@ -52,7 +52,7 @@ class KafkaNodesTest {
         try (Scenario scenario = new Scenario("kafka")) {
             Client client = start(scenario, Golden.read("kafka", "combined-apache-4.4-plaintext"));
             // The page says that it may run again at any time.
-            scenario.type(Pages.block("upgrade", "kafka-features.sh"));
+            scenario.type(Pages.block("kafka", "kafka-features.sh"));
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             // The budget still covers the pod that leaves, whose StatefulSet is gone.
             scenario.expecting("the PodDisruptionBudget kafka blocks evictions, although");
@@ -140,7 +140,7 @@ class KafkaNodesTest {
                     "the new certificate is in the pod",
                     () -> scenario.type(
                             "kubectl -n production exec kafka-broker-100 -c kafka -- cat /etc/statefulstack/tls/client/tls.crt | cmp - tls.crt"));
-            scenario.type(Pages.block("day-2-operations", "create job") + jobsEnd);
+            scenario.type(Pages.block("credentials", "create job") + jobsEnd);
             scenario.awaitCertificate("kafka-broker-100", 9092);
         }
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The page for those who leave Bitnami's charts. The script of the image says what stands in for theirs. */
 @Tag("release")
 class PostgreSqlTakeOverNodesTest {
-    private static final String PAGE = "from-bitnami-postgresql";
+    private static final String PAGE = "migration";
 
     @ParameterizedTest
     @EnumSource(ChartRelease.class)
@@ -31,13 +31,13 @@ class PostgreSqlTakeOverNodesTest {
           CREATE ROLE app LOGIN PASSWORD 'app'; CREATE TABLE old (name text PRIMARY KEY); INSERT INTO old VALUES ('a'), ('B');
           GRANT SELECT ON old TO app; UPDATE pg_database SET datcollversion = '2.36' WHERE datallowconn"
         """.formatted(release.set, release.key, primary));
-            scenario.type(Pages.block(PAGE, "statefulstack import") + "sed -i 's/replicas(1)/replicas(3)/' shop.jsh");
+            scenario.type(Pages.block(PAGE, "> shop.jsh") + "sed -i 's/replicas(1)/replicas(3)/' shop.jsh");
             String steps = new Procedure(
-                            scenario.type("{ " + Pages.block(PAGE, "statefulstack plan") + "} | tee plan.log"))
+                            scenario.type("{ " + Pages.block(PAGE, "run shop.jsh") + "} | tee plan.log"))
                     .commands();
             scenario.file("manifests.yaml", scenario.type("cat manifests.yaml"));
             scenario.stage("the move from " + release, () -> scenario.type(steps));
-            scenario.type(Pages.block(PAGE, "owner=helm"));
+            scenario.type(Pages.block(PAGE, "owner=helm,name=shop"));
             scenario.type(Pages.block(PAGE, "collations.sh").replace("shop-postgresql", release.set));
 
             PostgreSqlMembers members = new PostgreSqlMembers(scenario, release.set);

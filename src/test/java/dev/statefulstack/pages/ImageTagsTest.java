@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * People copy images from pages and examples, so these show the newest patch version of a series that is maintained. To write them
- * anew: {@code mvn test -Dtest=ImageTagsTest -Dpages=accept}.
+ * Users copy images from pages and examples, so these show the latest patch release of a supported series. To update them:
+ * {@code mvn test -Dtest=ImageTagsTest -Dpages=accept}.
  */
 class ImageTagsTest {
     private static final Map<String, Releases> KNOWN = known();
@@ -38,9 +38,9 @@ class ImageTagsTest {
         return known;
     }
 
-    /** A move from a release shows the version that runs, which stays until the move is done. */
-    private static boolean isMove(Path file) {
-        return file.getFileName().toString().startsWith("from-bitnami");
+    /** A migration keeps the running version, so its guide shows old tags. */
+    private static boolean isMigrationGuide(Path file) {
+        return file.endsWith("migration.md");
     }
 
     @Test
@@ -50,7 +50,7 @@ class ImageTagsTest {
         for (Path folder : List.of(Path.of("src/doc"), Path.of("examples"), Path.of("src/main/java"))) {
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.filter(Files::isRegularFile)
-                        .filter(each -> !isMove(each) && !each.toString().contains("/target/"))
+                        .filter(each -> !isMigrationGuide(each) && !each.toString().contains("/target/"))
                         .toList()) {
                     String text = Files.readString(file);
                     String now = current(text);
@@ -63,7 +63,7 @@ class ImageTagsTest {
             }
         }
         assertThat(old)
-                .as("files with old images; write them anew with: mvn test -Dtest=ImageTagsTest -Dpages=accept")
+                .as("files with outdated images; update them with: mvn test -Dtest=ImageTagsTest -Dpages=accept")
                 .isEmpty();
     }
 

@@ -24,7 +24,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** What the documentation of public methods says, for tables of options. */
+/** Reads the Javadoc of public methods, for the tables of options. */
 final class Javadocs {
     /**
      * A method.
@@ -67,7 +67,7 @@ final class Javadocs {
         }
     }
 
-    /** The public methods of a class that are described there, in the order of the source. */
+    /** The documented public methods of a class, in source order, without deprecated ones. */
     static List<Method> of(Path source) throws IOException {
         try (Source parsed = new Source(source)) {
             List<Method> methods = new ArrayList<>();
@@ -88,10 +88,12 @@ final class Javadocs {
         Set<Modifier> modifiers = method.getModifiers().getFlags();
         return (modifiers.contains(Modifier.PUBLIC) || type.getKind() == Tree.Kind.INTERFACE)
                 && !modifiers.contains(Modifier.STATIC)
-                && method.getReturnType() != null;
+                && method.getReturnType() != null
+                && method.getModifiers().getAnnotations().stream()
+                        .noneMatch(annotation -> annotation.getAnnotationType().toString().equals("Deprecated"));
     }
 
-    /** What is said of an enum's constant. */
+    /** The Javadoc of an enum constant. */
     static String ofConstant(Path source, String name) throws IOException {
         try (Source parsed = new Source(source)) {
             for (Tree member : parsed.type().getMembers()) {

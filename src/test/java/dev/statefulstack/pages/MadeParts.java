@@ -43,20 +43,21 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/** Parts of pages that come out of the code: tables of options, defaults and goals, pictures, messages. */
+/** Generates parts of pages: tables of options, defaults and goals, pictures, messages. */
 final class MadeParts {
     private static final Path SOURCES = Path.of("src/main/java/dev/statefulstack");
 
     private MadeParts() {}
 
-    /** The part with the name, which is a word and what it is about; ends with a line feed. */
+    /** Returns the part for a marker, which is a kind and an optional argument. The part ends with a line feed. */
     static String of(String name) {
         int space = name.indexOf(' ');
         String about = space < 0 ? "" : name.substring(space + 1);
         try {
             return switch (space < 0 ? name : name.substring(0, space)) {
-                case "options" -> methods(about, false);
-                case "answers" -> methods(about, true);
+                case "options" -> options(about);
+                case "answers" -> getters(about);
+                case "methods" -> methodTable("method", "returns", methods(about));
                 case "defaults" -> defaults();
                 case "versions" -> versions();
                 case "alerts" -> alerts();
@@ -64,14 +65,13 @@ final class MadeParts {
                 case "imports" -> imports();
                 case "goals" -> goals();
                 case "parameters" -> parameters();
-                case "help" -> block("text", printed(about, "--help"));
                 case "doctor" -> block("text", printed("doctor", about));
                 case "new" -> newFile(about);
                 case "diagram" -> block("mermaid", stack(about).diagram());
                 case "findings" -> block("text", findings(about));
-                case "move" -> Move.of(about);
+                case "migration" -> MigrationSteps.of(about);
                 case "file" -> block("yaml", Files.readString(Path.of(about)));
-                default -> throw new IllegalArgumentException("no part of pages is called " + name);
+                default -> throw new IllegalArgumentException("unknown generated part: " + name);
             };
         } catch (Exception e) {
             throw new IllegalStateException("the part " + name, e);
@@ -100,21 +100,49 @@ final class MadeParts {
         return table.toString();
     }
 
-    /** What can be said to a class, or what can be asked of it. */
-    private static String methods(String type, boolean answers) throws IOException {
-        Path source = SOURCES.resolve(type + ".java");
-        String itself = source.getFileName().toString().replace(".java", "");
-        List<List<String>> rows = new ArrayList<>();
-        for (Method method : Javadocs.of(source)) {
-            boolean answer = !List.of(itself, "S").contains(method.returns());
-            if (answer == answers && !method.name().equals("toString")) {
-                rows.add(List.of("`" + method.call() + "`", cell(method.text())));
-            }
-        }
-        return table(List.of(answers ? "ask" : "option", answers ? "answer" : "what it does"), rows);
+    private static List<Method> methods(String type) throws IOException {
+        return Javadocs.of(SOURCES.resolve(type + ".java")).stream()
+                .filter(method -> !method.name().equals("toString"))
+                .toList();
     }
 
-    /** Those that several systems have stand once, and first. */
+    /** Options return a modified copy of their receiver. */
+    private static boolean isOption(Method method, String type) {
+        return List.of(type.substring(type.lastIndexOf('/') + 1), "S").contains(method.returns());
+    }
+
+    /** Methods that only undo another option share one sentence below the table. */
+    private static String options(String type) throws IOException {
+        List<Method> options =
+                methods(type).stream().filter(method -> isOption(method, type)).toList();
+        List<Method> rows = new ArrayList<>();
+        StringJoiner undo = new StringJoiner(", ", "\nTo undo an option, call ", ".\n").setEmptyValue("");
+        for (Method method : options) {
+            if (options.stream().anyMatch(other -> method.name().equalsIgnoreCase("without" + other.name()))) {
+                undo.add("`" + method.call() + "`");
+            } else {
+                rows.add(method);
+            }
+        }
+        return methodTable("option", "description", rows) + undo;
+    }
+
+    private static String getters(String type) throws IOException {
+        return methodTable(
+                "method",
+                "returns",
+                methods(type).stream().filter(method -> !isOption(method, type)).toList());
+    }
+
+    private static String methodTable(String first, String second, List<Method> methods) {
+        return table(
+                List.of(first, second),
+                methods.stream()
+                        .map(method -> List.of("`" + method.call() + "`", cell(method.text())))
+                        .toList());
+    }
+
+    /** Alerts that several systems share are listed once, and first. */
     private static String alerts() {
         Map<List<String>, List<String>> systems = new LinkedHashMap<>();
         for (StackBase<?> stack : MonitoringGoldenTest.systems()) {
@@ -139,10 +167,10 @@ final class MadeParts {
         systems.forEach((row, names) -> rows.add(List.of(
                 "`" + (names.size() > 1 ? "…" : names.get(0)) + row.get(0) + "`", row.get(1), row.get(2), row.get(3))));
         rows.sort(Comparator.comparing(row -> !row.get(0).contains("…")));
-        return table(List.of("alert", "severity", "after", "what it means"), rows);
+        return table(List.of("alert", "severity", "for", "meaning"), rows);
     }
 
-    // ---- values that stacks have where nothing is said
+    // ---- defaults
 
     private static String defaults() {
         Map<String, AnyStack> systems = new LinkedHashMap<>();
@@ -159,9 +187,9 @@ final class MadeParts {
         facts.put("`.memory`", set -> container(set, "memory"));
         facts.put("pod management", set -> set.getSpec().getPodManagementPolicy());
         facts.put("`minReadySeconds`", set -> set.getSpec().getMinReadySeconds());
-        facts.put("seconds to stop", set -> pod(set).getTerminationGracePeriodSeconds());
+        facts.put("grace period, seconds", set -> pod(set).getTerminationGracePeriodSeconds());
         facts.put(
-                "read-only file system",
+                "read-only root filesystem",
                 set -> Resources.container(set).getSecurityContext().getReadOnlyRootFilesystem());
         List<String> heads = new ArrayList<>(List.of("default"));
         heads.addAll(systems.keySet());
@@ -179,7 +207,7 @@ final class MadeParts {
         return table(heads, rows);
     }
 
-    /** As its makers write it. */
+    /** The upstream spelling. */
     private static String title(String system) {
         return switch (system) {
             case "etcd" -> system;
@@ -208,7 +236,7 @@ final class MadeParts {
             rows.add(List.of(
                     title(system.name()), first.equals(last) ? first : first + " to " + last, maintained.toString()));
         }
-        return table(List.of("system", "versions", "newest of each series that upstream supports"), rows)
+        return table(List.of("system", "versions", "latest release of each series supported upstream"), rows)
                 + "\nSupport status as of " + Releases.COMPARED + ".\n";
     }
 
@@ -238,10 +266,10 @@ final class MadeParts {
                     cell(Javadocs.ofConstant(SOURCES.resolve("change/Effect.java"), effect.name())),
                     Effect.FAILING.contains(effect) ? "yes" : "no"));
         }
-        return table(List.of("effect", "what it means", "fails the command"), rows);
+        return table(List.of("effect", "meaning", "fails by default"), rows);
     }
 
-    /** The types that scripts know without an import and pages use. */
+    /** The types that the pages use, which scripts import automatically. */
     private static String imports() throws IOException {
         List<List<String>> rows = new ArrayList<>();
         for (String type : List.of(
@@ -258,6 +286,19 @@ final class MadeParts {
                 "Toleration",
                 "BitnamiRelease",
                 "Issuer",
+                "Prometheus",
+                "ClientView",
+                "AnyStack",
+                "KafkaStack",
+                "PostgreSqlStack",
+                "RabbitMqStack",
+                "ValkeyStack",
+                "CassandraStack",
+                "ElasticsearchStack",
+                "ZooKeeperStack",
+                "EtcdStack",
+                "CustomStack",
+                "DeploymentStack",
                 "KafkaImage",
                 "KafkaMetrics",
                 "ExternalAccess",
@@ -310,10 +351,10 @@ final class MadeParts {
                     cell(text(mojo, "description")),
                     phase.isEmpty() ? "" : "`" + phase + "`"));
         }
-        return table(List.of("goal", "what it does", "phase"), rows);
+        return table(List.of("goal", "description", "phase"), rows);
     }
 
-    /** What can be set, by parameter; the same one of several goals stands once. */
+    /** One row per parameter, even if several goals share it. */
     private static String parameters() throws Exception {
         Map<String, List<String>> rows = new TreeMap<>();
         Map<String, TreeSet<String>> goals = new TreeMap<>();
@@ -341,10 +382,10 @@ final class MadeParts {
                 row.get(1).isEmpty() ? "" : "`" + row.get(1) + "`",
                 String.join(", ", goals.get(key)),
                 row.get(2))));
-        return table(List.of("parameter", "property", "default", "goals", "what it does"), table);
+        return table(List.of("parameter", "property", "default", "goals", "description"), table);
     }
 
-    // ---- what the program writes and prints
+    // ---- program output
 
     /** A file of the project that {@code init} writes. */
     private static String newFile(String name) {
@@ -371,7 +412,7 @@ final class MadeParts {
                 .stack();
     }
 
-    /** What people read when they run a script with the stack. */
+    /** The output of {@code run} for a script with this stack. */
     private static String findings(String expression) throws IOException {
         Path folder = Files.createTempDirectory("page");
         Path script = Files.writeString(folder.resolve("kafka.jsh"), "emit(" + expression + ");\n");

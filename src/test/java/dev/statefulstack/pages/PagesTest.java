@@ -20,10 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What pages show is what the code does. To write the parts anew that are made by code:
- * {@code mvn test -Dtest=PagesTest -Dpages=accept}. What commands print, {@link PageCommandsTest} knows.
+ * Checks the pages against the code. To regenerate their generated parts: {@code mvn test -Dtest=PagesTest -Dpages=accept}.
+ * {@link PageCommandsTest} checks command output.
  */
 class PagesTest {
     private static final int MOST_LINES_OF_README = 120;
@@ -38,7 +39,7 @@ class PagesTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void partsThatAreMadeByCodeAreCurrent(Page page) throws IOException {
+    void generatedPartsAreCurrent(Page page) throws IOException {
         Matcher parts = MADE.matcher(page.text());
         StringBuilder current = new StringBuilder();
         while (parts.find()) {
@@ -50,7 +51,7 @@ class PagesTest {
             page.write(current.toString());
         } else {
             assertThat(page.text())
-                    .as("%s is old; write it anew with: mvn test -Dtest=PagesTest -Dpages=accept", page)
+                    .as("%s is out of date; regenerate it with: mvn test -Dtest=PagesTest -Dpages=accept", page)
                     .isEqualTo(current.toString());
         }
     }
@@ -62,7 +63,7 @@ class PagesTest {
             Files.writeString(picture, PullRequestPicture.svg());
         }
         assertThat(picture)
-                .as("the picture is old; write it anew with: mvn test -Dtest=PagesTest -Dpages=accept")
+                .as("the picture is out of date; regenerate it with: mvn test -Dtest=PagesTest -Dpages=accept")
                 .hasContent(PullRequestPicture.svg());
     }
 
@@ -72,14 +73,14 @@ class PagesTest {
 
     @ParameterizedTest
     @MethodSource("pagesWithStatements")
-    void statementsRunAsTheyStand(Page page, @TempDir Path folder) throws Exception {
+    void javaBlocksRun(Page page, @TempDir Path folder) throws Exception {
         assertThat(page.stacks(folder)).isNotEmpty();
     }
 
-    /** YAML and XML without a file are parts of one; how far they are indented does not matter. */
+    /** YAML and XML blocks without a file name are excerpts. Their indentation is ignored. */
     @ParameterizedTest
     @MethodSource("pages")
-    void partsOfFilesStandInAFile(Page page) throws IOException {
+    void excerptsMatchAFile(Page page) throws IOException {
         List<String> files = new ArrayList<>();
         page.blocks().stream().filter(block -> !block.title().isEmpty()).forEach(block -> files.add(block.text()));
         for (Path golden : Golden.files()) {
@@ -151,14 +152,26 @@ class PagesTest {
         return anchors;
     }
 
-    /** In the repository's own view and on the site, people find a page by one that names it. */
+    /** Readers on GitHub have no navigation but the index. */
     @Test
-    void theFirstPageNamesAllOthers() throws IOException {
+    void theIndexLinksToEveryPage() throws IOException {
         String first = Files.readString(Path.of("src/doc/README.md"));
         for (Page page : Page.all()) {
             String name = page.file().getFileName().toString();
             assertThat(first + "(README.md)").contains("(" + name + ")");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "authentication", "rotate", "downtime", "air-gapped", "rollback", "roll back", "failover", "backup",
+                "upgrade", "scale", "PVC", "mTLS", "KRaft", "ACL", "uninstall"
+            })
+    void aSearchFindsTheStandardTerm(String term) {
+        assertThat(Page.all())
+                .filteredOn(page -> !page.file().endsWith("rules.md"))
+                .anyMatch(page -> page.prose().contains(term));
     }
 
     @Test

@@ -15,10 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages that name tests: against the mistakes, what finds them, and the tests. */
-class ProofPageTest {
+/** Checks the page on testing against the planted mistakes, their rules, and the tests that it names. */
+class TestingPageTest {
     private static final Path PAGE = Path.of("src/doc/testing.md");
-    private static final Path DAY_90 = Path.of("src/doc/day-2-operations.md");
 
     static List<Mistake> mistakes() {
         return Mistakes.all();
@@ -64,13 +63,17 @@ class ProofPageTest {
     void everyTestThatIsNamedExists() throws Exception {
         List<String> names =
                 new ArrayList<>(mistakes().stream().map(Mistake::test).toList());
-        Matcher named = Pattern.compile("`(\\w+#\\w+)`").matcher(Files.readString(PAGE) + Files.readString(DAY_90));
+        Matcher named = Pattern.compile("`(\\w+Test(?:#\\w+)?)`").matcher(Files.readString(PAGE));
         while (named.find()) {
             names.add(named.group(1));
         }
         for (String name : names) {
             String[] parts = name.split("#", -1);
-            assertThat(Arrays.stream(test(parts[0]).getDeclaredMethods()))
+            Class<?> test = test(parts[0]);
+            if (parts.length == 1) {
+                continue;
+            }
+            assertThat(Arrays.stream(test.getDeclaredMethods()))
                     .as(name)
                     .anySatisfy(method -> {
                         assertThat(method.getName()).isEqualTo(parts[1]);
@@ -93,7 +96,7 @@ class ProofPageTest {
         }
     }
 
-    /** Of the table whose first head is that. */
+    /** The rows of the table with this first column heading. */
     private static List<List<String>> rows(String head) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         boolean inside = false;
