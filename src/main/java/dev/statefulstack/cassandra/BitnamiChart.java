@@ -4,22 +4,22 @@ import dev.statefulstack.stack.Options;
 import java.util.Map;
 
 /**
- * What the nodes of Bitnami's chart have otherwise than those of this project, and keep when a stack takes them over.
- * Source: the templates of bitnami/charts, cassandra 12; moved with real servers.
+ * The defaults of Bitnami's chart that differ from ours, and that a stack keeps when it takes over a release.
+ * Source: the templates of bitnami/charts, cassandra 12; the migration was tested with real servers.
  */
 final class BitnamiChart {
-    /** The folder of the volume that holds what the official image has in {@link CassandraImage#DATA}. */
+    /** The volume's subdirectory that corresponds to the official image's {@link CassandraImage#DATA}. */
     static final String DATA_FOLDER = "data";
 
     private BitnamiChart() {}
 
-    /** The chart always asks for users; without these lines, everybody could do everything. */
+    /** The chart always enables authentication and authorization, so the migration must not turn them off. */
     static void addTo(Map<String, String> config) {
         config.put("authenticator", "PasswordAuthenticator");
         config.put("authorizer", "CassandraAuthorizer");
     }
 
-    /** The chart sets a data centre that its snitch ignores, so this one is on the disks. */
+    /** The chart's snitch ignores the configured data centre, so the volumes have {@code datacenter1}. */
     static Options defaults(Options options) {
         return options.withDefault(CassandraOptions.CLUSTER_NAME, "cassandra")
                 .withDefault(CassandraOptions.DATA_CENTER_NAME, "datacenter1")

@@ -9,9 +9,9 @@ import dev.statefulstack.system.SystemSpec;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
-/** What is true of Apache Cassandra's nodes, with the official image. */
+/** The system description of Apache Cassandra, for the Docker official image. */
 public final class Cassandra {
-    /** Rules for stacks and for anybody's manifests; loaded when the first of them is needed. */
+    /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
     private static final class Rules {
         static final List<Check> ALL =
                 List.of(new SeedRules(), new NodeRules(), new LifecycleRules(), new ServiceRules());
@@ -26,32 +26,32 @@ public final class Cassandra {
                     // apache/cassandra StorageService.checkForEndpointCollision.
                     new Ending(
                             "already exists, cancelling join",
-                            "the cluster still counts the node that had this address, whose data is gone. Remove it with"
-                                    + " nodetool removenode and the id of the node that is down; then the pod joins",
+                            "the ring still contains the node that had this address and lost its data. Remove it with"
+                                    + " nodetool removenode and the host id of the down node; then the pod joins",
                             "nodetool",
                             "status"),
                     // apache/cassandra SystemKeyspace.checkHealth.
                     new Ending(
                             "Saved cluster name",
                             "the data belongs to a cluster with another name. Set CASSANDRA_CLUSTER_NAME to the"
-                                    + " saved name, which stands first in the message. A cluster with data keeps its"
-                                    + " name for ever",
+                                    + " saved name, which is the first in the message. A cluster with data cannot be"
+                                    + " renamed",
                             "nodetool",
                             "describecluster"),
                     // apache/cassandra Gossiper.doShadowRound.
                     new Ending(
                             "Unable to gossip with any",
-                            "no seed answered within a minute. When all pods start for the first time, this ends by"
-                                    + " itself. Else CASSANDRA_SEEDS must name pods that run, by their full DNS"
+                            "no seed node responded within a minute. On the first start of all pods, this resolves"
+                                    + " itself. Otherwise CASSANDRA_SEEDS must list running pods by their full DNS"
                                     + " names, and their headless Service needs publishNotReadyAddresses: true",
                             "nodetool",
                             "status"),
                     // apache/cassandra StartupChecks.checkDatacenter, checkRack.
                     new Ending(
                             "Cannot start node if snitch's",
-                            "the data centre or rack has another name than before. Set CASSANDRA_DC and"
+                            "the data centre or rack name has changed. Set CASSANDRA_DC and"
                                     + " CASSANDRA_RACK to the names after \"previous\" and CASSANDRA_ENDPOINT_SNITCH"
-                                    + " to its old value: SimpleSnitch always says datacenter1 and rack1",
+                                    + " to its old value: SimpleSnitch always reports datacenter1 and rack1",
                             "nodetool",
                             "status"))
             .beginning("", ".storage(\"200Gi\")", ".memory(\"16Gi\")")

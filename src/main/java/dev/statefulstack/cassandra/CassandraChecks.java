@@ -1,5 +1,6 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Env;
@@ -15,38 +16,38 @@ import dev.statefulstack.stack.Settings;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with image, settings and memory. */
+/** Validates the image, configuration and memory options of a Cassandra stack. */
 final class CassandraChecks extends ChecksBase {
     static final String ENTRYPOINT = "docker-library/cassandra docker-entrypoint.sh";
     static final String START_SCRIPT = "apache/cassandra conf/cassandra-env.sh";
 
     private static final Rule IMAGE_UNKNOWN = Rule.fatal(
             "cassandra-image-unknown",
-            "variables, directories and user depend on the image",
+            "environment variables, directories and user depend on the image",
             ENTRYPOINT + "; bitnami/charts bitnami/cassandra/values.yaml");
     private static final Rule VERSION_OLD = Rule.fatal(
             "cassandra-version-too-old",
             "settings reach the server as system properties, which older versions do not read",
-            "tried with 5.0.6");
+            "tested with 5.0.6");
     private static final Rule VERSION_UNTESTED = Rule.warning(
             "cassandra-version-untested",
             "versions after 5.0 replace the snitch by other settings, for which the image has no variables yet",
             "apache/cassandra trunk; " + ENTRYPOINT);
-    /** For names of data centres too. */
+    /** Also reported for data centre names. */
     static final Rule UNSAFE = Rule.fatal(
             "cassandra-sed-unsafe-value",
-            "the image writes the value into its configuration with sed and does not escape it: the value is cut"
-                    + " off, or the container exits",
+            "the image writes the value into its configuration with sed and does not escape it: the value is"
+                    + " truncated, or the container exits",
             ENTRYPOINT);
 
     private static final Rule COMPUTED = Rule.fatal(
             "cassandra-config-computed",
-            "it must agree with names, addresses and sizes elsewhere in the manifests",
+            "it must match names, addresses and sizes elsewhere in the manifests",
             ENTRYPOINT + "; " + START_SCRIPT + "; apache/cassandra conf/cassandra.yaml");
     private static final Rule CONFIG_KEY = Rule.fatal(
             "cassandra-config-key-illegal",
             "the key becomes part of the name of a system property",
-            "tried with 5.0.6");
+            "tested with 5.0.6");
     private static final Rule ONE_WORD = Rule.fatal(
             "cassandra-config-value-illegal",
             "the image's start script splits options at spaces, and does not remove quotes",
@@ -57,21 +58,21 @@ final class CassandraChecks extends ChecksBase {
                     + " additional data centre needs this",
             "jetstack/navigator issue 224");
     private static final Rule TOKENS = Rule.fatal(
-            "cassandra-num-tokens-illegal", "the server refuses it", "apache/cassandra config/DatabaseDescriptor.java");
+            "cassandra-num-tokens-illegal", "Cassandra rejects this value", "apache/cassandra config/DatabaseDescriptor.java");
     private static final Rule REPAIR_INTERVAL = Rule.fatal(
-            "cassandra-repair-interval-illegal", "the server refuses it", "apache/cassandra config/DurationSpec.java");
+            "cassandra-repair-interval-illegal", "Cassandra rejects this value", "apache/cassandra config/DurationSpec.java");
     private static final Rule REPAIR_UNKNOWN = Rule.fatal(
             "cassandra-repair-unsupported",
-            "only Cassandra 5.0.8 and newer can repair data by itself",
+            "automated repair needs Cassandra 5.0.8 or later",
             "apache/cassandra NEWS.txt, 5.0.8; CEP-37");
     private static final Rule REPAIR_RARE = Rule.warning(
             "cassandra-repair-too-rare",
-            "tables forget a deletion after 10 days unless they say otherwise; a node that missed it brings the row"
-                    + " back",
+            "tombstones are purged after gc_grace_seconds, 10 days by default; a node that missed a delete then"
+                    + " resurrects the row",
             "apache/cassandra schema/TableParams.java, gc_grace_seconds");
     private static final Rule HEAP_LARGE = Rule.warning(
             "cassandra-heap-above-31744",
-            "a larger heap needs pointers of twice the size, so it holds less",
+            "a larger heap disables the JVM's compressed pointers, so it holds fewer objects",
             START_SCRIPT);
     private static final Rule MEMORY_SMALL = Rule.warning(
             "cassandra-memory-small", "compactions and repairs run out of memory below 2Gi", "statefulstack");
@@ -91,10 +92,10 @@ final class CassandraChecks extends ChecksBase {
 
     private static final int MOST_TOKENS = 1536;
 
-    /** Seconds. */
+    /** The default {@code gc_grace_seconds}. */
     private static final long DELETIONS_ARE_KEPT = 10 * 24 * 3600;
 
-    /** What the smallest published manifest gives a pod; it is for trying things out. */
+    /** The memory of the smallest published manifest, which is meant for experiments. */
     private static final long LEAST_MEMORY = 1024 * Memory.MIB;
 
     private static final long SENSIBLE_MEMORY = 2048 * Memory.MIB;
@@ -129,13 +130,13 @@ final class CassandraChecks extends ChecksBase {
                 image == null ? null : image.version(),
                 CassandraImage.FIRST_WITH_SETTINGS,
                 bitnami
-                        ? "'" + text + "' is Bitnami's: another user, other directories and variables of its own"
+                        ? "'" + text + "' is a Bitnami image, which has a different user, directories and variables"
                         : what,
                 bitnami
                         ? "use " + CassandraImage.RELEASES.defaultImage()
                         : "call .image(\"" + text + "\", CassandraImage.official(\"" + CassandraImage.RELEASES.newest()
-                                + "\")) with the version that it"
-                                + " holds, if it behaves like Docker's official image");
+                                + "\")) with the image's"
+                                + " version, if it is compatible with the Docker official image");
     }
 
     // ---- name
@@ -156,7 +157,7 @@ final class CassandraChecks extends ChecksBase {
             add(
                     TOKENS,
                     setting,
-                    tokens + " tokens",
+                    Counts.of(tokens, "token"),
                     "use a number from 1 to " + MOST_TOKENS + "; 16 fits most clusters");
         }
     }
@@ -217,7 +218,7 @@ final class CassandraChecks extends ChecksBase {
                     NO_BOOTSTRAP,
                     setting,
                     "auto_bootstrap is false",
-                    "remove the line once nodetool rebuild has run on every pod of the new data centre");
+                    "remove the setting once nodetool rebuild has run on every pod of the new data centre");
         }
         if (CassandraConfig.isKey(line.key()) && instead == null) {
             known(setting, line);
@@ -228,8 +229,8 @@ final class CassandraChecks extends ChecksBase {
                     setting,
                     line.value().isEmpty() ? "the value is empty" : "the value contains spaces, quotes or backslashes",
                     line.value().isEmpty()
-                            ? "leave the call out to keep Cassandra's default"
-                            : "set keys inside of it one by one, with dots");
+                            ? "remove the call to keep Cassandra's default"
+                            : "set its nested keys one by one, joined with dots");
         }
     }
 
@@ -259,7 +260,7 @@ final class CassandraChecks extends ChecksBase {
         } else if (option.startsWith(CassandraConfig.SETTING)) {
             instead = "call .config(key, value)";
         } else if (option.startsWith("-Dcassandra.config=")) {
-            instead = "another file would have none of the seeds and names; call .config(key, value)";
+            instead = "a different file would lack the computed seeds and names; call .config(key, value)";
         }
         if (instead != null) {
             add(COMPUTED, setting, option + " is computed", instead);
@@ -268,7 +269,7 @@ final class CassandraChecks extends ChecksBase {
                     ONE_WORD,
                     setting,
                     "'" + option + "' is not a single option",
-                    "write one that begins with a dash, without spaces or quotes, and call it once for each");
+                    "pass one option per call, starting with a dash and without spaces or quotes");
         }
     }
 
@@ -325,7 +326,7 @@ final class CassandraChecks extends ChecksBase {
                         setting,
                         "a heap of " + text + " and " + shares.direct()
                                 + "Mi of direct memory are more than four fifths of " + memoryText,
-                        "use .heap(\"" + Memory.mostHeap(memory) + "Mi\") or less, or more .memory(size)");
+                        "use .heap(\"" + Memory.mostHeap(memory) + "Mi\") or less, or raise .memory(size)");
                 return;
             }
         }

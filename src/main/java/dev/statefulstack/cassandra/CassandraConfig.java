@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys of {@code cassandra.yaml} and variables of the image: which there are, and which of them are computed. Source:
+ * The keys of {@code cassandra.yaml} and the image's variables, and which of them the stack computes. Source:
  * docker-library/cassandra docker-entrypoint.sh; apache/cassandra conf/cassandra-env.sh and conf/cassandra.yaml.
  */
 final class CassandraConfig {
-    /** Begins the variables that the entrypoint reads. */
+    /** The prefix of the variables that the entrypoint reads. */
     static final String PREFIX = "CASSANDRA_";
 
     static final String SEEDS = "CASSANDRA_SEEDS";
@@ -36,19 +36,19 @@ final class CassandraConfig {
     /** The only snitch that reads data centre and rack from the variables. */
     static final String RACK_AWARE_SNITCH = "GossipingPropertyFileSnitch";
 
-    /** Lets the settings below in. */
+    /** Enables overriding {@code cassandra.yaml} with {@link #SETTING} system properties. */
     static final String ALLOW_SETTINGS = "-Dcassandra.config.allow_system_properties=true";
 
     /**
-     * Makes the tables that schedule repairs. Also where repairs are off: a node that had it once does not start without it.
+     * Creates the tables for automated repair. Also set if repairs are off: a node that once had it does not start without it.
      * Source: apache/cassandra NEWS.txt, 5.0.8.
      */
     static final String REPAIR_TABLES = "-Dcassandra.autorepair.enable=true";
 
-    /** What lets everybody in, and is the default. Source: apache/cassandra conf/cassandra.yaml, authenticator. */
+    /** The default authenticator, which admits everyone. Source: apache/cassandra conf/cassandra.yaml, authenticator. */
     static final String NO_USERS = "AllowAllAuthenticator";
 
-    /** Before a key of {@code cassandra.yaml}. */
+    /** The prefix of a system property that overrides a key of {@code cassandra.yaml}. */
     static final String SETTING = "-Dcassandra.settings.";
 
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})([dhms])");
@@ -59,15 +59,15 @@ final class CassandraConfig {
     /** Variables of the image that may be set. */
     private static final Set<String> KNOWN = new TreeSet<>();
 
-    /** Variables of other images and times, with what to say instead. */
+    /** Variables of other images and older versions, each with the fix to suggest. */
     private static final Map<String, String> FOREIGN = new TreeMap<>();
 
     static {
-        String address = "every pod listens on its own address and tells it to the others";
-        String ports = "the ports are 7000 and 9042, which Services, probes and policies name";
-        String directories = "everything is below " + CassandraImage.DATA + " on the volume; call .storage(size)";
+        String address = "every pod listens on its own IP address and broadcasts it";
+        String ports = "the ports are fixed at 7000 and 9042, which Services, probes and the NetworkPolicy use";
+        String directories = "all data is in " + CassandraImage.DATA + " on the volume; call .storage(size)";
         String seeds = "call .initialReplicas(n) or .externalSeeds(names)";
-        String snitch = "it is " + RACK_AWARE_SNITCH + ", without which data centre and rack mean nothing";
+        String snitch = "it is " + RACK_AWARE_SNITCH + ", because other snitches ignore the configured data centre and rack";
 
         COMPUTED.put("cluster_name", "call .clusterName(name)");
         COMPUTED.put("num_tokens", "call .numTokens(n)");
@@ -110,7 +110,7 @@ final class CassandraConfig {
         COMPUTED_VARIABLES.put(MAX_HEAP, "call .heap(size) or .memory(size)");
         COMPUTED_VARIABLES.put(MAX_DIRECT, "it is computed as a quarter of .memory(size)");
         COMPUTED_VARIABLES.put(
-                YOUNG, "it follows from .heap(size) and .cpu(cores); 4.1 uses it, and in 5.0 only nodetool needs it");
+                YOUNG, "it is derived from .heap(size) and .cpu(cores); 4.1 uses it, and in 5.0 only nodetool needs it");
         COMPUTED_VARIABLES.put(EXTRA_OPTIONS, "call .config(key, value) or .jvmOption(flag)");
 
         KNOWN.add("CASSANDRA_BROADCAST_ADDRESS");
@@ -122,18 +122,18 @@ final class CassandraConfig {
         KNOWN.add("CASSANDRA_HEAPDUMP_DIR");
         KNOWN.add("CASSANDRA_LOG_DIR");
 
-        String bitnami = "only Bitnami's image knows it; call .config(\"authenticator\","
+        String bitnami = "only Bitnami's image reads it; call .config(\"authenticator\","
                 + " \"PasswordAuthenticator\"), and"
                 + " change the password of the user cassandra with cqlsh";
         FOREIGN.put("CASSANDRA_AUTHENTICATOR", bitnami);
         FOREIGN.put("CASSANDRA_PASSWORD", bitnami);
         FOREIGN.put("CASSANDRA_PASSWORD_SEEDER", bitnami);
         FOREIGN.put("CASSANDRA_USER", bitnami);
-        FOREIGN.put("CASSANDRA_HOST", "only Bitnami's image knows it; seeds are computed");
-        FOREIGN.put("CASSANDRA_START_RPC", "Thrift is gone since 4.0; remove it");
+        FOREIGN.put("CASSANDRA_HOST", "only Bitnami's image reads it; seeds are computed");
+        FOREIGN.put("CASSANDRA_START_RPC", "Cassandra 4.0 removed Thrift; remove the variable");
     }
 
-    /** Read when the first setting of a user's own is looked at. */
+    /** Loaded when the first custom setting is validated. */
     private static final class Known {
         static final ServerSettings ALL = new ServerSettings("Cassandra", Severity.WARNING, "cassandra");
 
@@ -142,23 +142,23 @@ final class CassandraConfig {
 
     private CassandraConfig() {}
 
-    /** What the server knows of its settings. */
+    /** The settings that Cassandra supports. */
     static ServerSettings known() {
         return Known.ALL;
     }
 
-    /** What to say instead of the key or of a key inside it, or null where it is not computed. */
+    /** The fix for setting a computed key or a key nested in it; null if the key is not computed. */
     static @Nullable String insteadOf(String key) {
         int dot = key.indexOf('.');
         return COMPUTED.get(dot < 0 ? key : key.substring(0, dot));
     }
 
-    /** What to say instead of the variable, or null where it is not computed. */
+    /** The fix for setting a computed variable; null if the variable is not computed. */
     static @Nullable String insteadOfVariable(String name) {
         return COMPUTED_VARIABLES.get(name);
     }
 
-    /** What to do about a variable that the image does not read, or null where it reads it. */
+    /** The fix for a variable that the image ignores; null if the image reads it. */
     static @Nullable String insteadOfUnknown(String name) {
         if (!name.startsWith(PREFIX) || KNOWN.contains(name) || COMPUTED_VARIABLES.containsKey(name)) {
             return null;
@@ -172,10 +172,10 @@ final class CassandraConfig {
         names.addAll(COMPUTED_VARIABLES.keySet());
         String nearest = Nearest.to(name, names);
         return (nearest.isEmpty() ? "" : "did you mean " + nearest + "? ")
-                + "For a line of cassandra.yaml call .config(key, value)";
+                + "For a setting of cassandra.yaml, call .config(key, value)";
     }
 
-    /** A key that a system property can carry: words of letters, digits and underscores, with dots between them. */
+    /** Whether the key fits in a system property name: letters, digits and underscores, separated by dots. */
     static boolean isKey(String key) {
         if (key.isEmpty() || key.startsWith(".") || key.endsWith(".") || key.contains("..")) {
             return false;
@@ -183,7 +183,7 @@ final class CassandraConfig {
         return Names.holdsOnly(key, "._");
     }
 
-    /** Of a time in days, hours, minutes or seconds; 0 where the text is none. */
+    /** Parses a duration in days, hours, minutes or seconds; 0 if it is malformed. */
     static long seconds(String text) {
         Matcher matcher = DURATION.matcher(text);
         if (!matcher.matches()) {
@@ -198,7 +198,7 @@ final class CassandraConfig {
         };
     }
 
-    /** Whether the start script, which splits its options at blanks and knows no quotes, passes the text on whole. */
+    /** Whether the value survives the start script, which splits options at whitespace and does not handle quotes. */
     static boolean isOneWord(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

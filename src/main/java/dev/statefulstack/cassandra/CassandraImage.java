@@ -9,21 +9,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an image does with its environment, for images that cannot be recognised by their name.
+ * Declares the version of a custom Cassandra image that cannot be recognised by its name and tag.
  *
  * <pre>
  * {@code .image("registry.example.com/base/database@sha256:...", CassandraImage.official("5.0.8"))
  * }</pre>
  */
 public final class CassandraImage {
-    /** The first version that takes settings from system properties. Source: apache/cassandra, tried with 5.0.6. */
+    /** The first version that reads settings from system properties. Source: apache/cassandra, tested with 5.0.6. */
     static final Version FIRST_WITH_SETTINGS = Version.of(4, 1, 0);
 
     /** The first version whose start script caps direct memory by a variable. Source: conf/cassandra-env.sh. */
     static final Version CAPS_DIRECT_MEMORY = Version.of(5, 0, 0);
 
     /**
-     * The first version whose nodes can repair their data by themselves. Source: cassandra-all-5.0.8.jar has the classes of
+     * The first version with automated repair. Source: cassandra-all-5.0.8.jar has the classes of
      * CEP-37, and that of 5.0.7 has none.
      */
     static final Version REPAIRS_ITSELF = Version.of(5, 0, 8);
@@ -41,7 +41,6 @@ public final class CassandraImage {
     /** Where data, commit log, hints and caches are. Source: as above, VOLUME. */
     static final String DATA = "/var/lib/cassandra";
 
-    /** Where configuration is. */
     static final String CONFIGURATION = "/etc/cassandra";
 
     private static final String SETTINGS = "cassandra.yaml";
@@ -57,15 +56,15 @@ public final class CassandraImage {
     }
 
     /**
-     * The image behaves like Docker's official {@code cassandra}.
+     * Declares that the image is compatible with the Docker official image {@code cassandra}.
      *
-     * @param version of Cassandra, such as {@code 5.0.8}
+     * @param version the Cassandra version, such as {@code 5.0.8}
      */
     public static CassandraImage official(String version) {
         return new CassandraImage(version);
     }
 
-    /** Recognises an image by the last segment of its path and its tag; null where it can't. */
+    /** Recognises an image by its last path segment and its tag, or returns null. */
     static @Nullable CassandraImage recognise(ImageReference image) {
         return image.lastSegment().equals("cassandra") && !image.isBitnami() && image.tag() != null
                 ? official(image.tag())
@@ -73,7 +72,7 @@ public final class CassandraImage {
     }
 
     /**
-     * What the image writes to outside of the data. Source: k8ssandra/cass-operator, pkg/reconciliation.
+     * The directories that the image writes to, apart from the data. Source: k8ssandra/cass-operator, pkg/reconciliation.
      *
      * @param settings added at the end of the image's {@code cassandra.yaml}; null for none
      */
@@ -85,14 +84,13 @@ public final class CassandraImage {
                         "16Mi",
                         true,
                         settings == null ? Collections.emptyMap() : Collections.singletonMap(SETTINGS, settings)),
-                // Ten logs of the garbage collector of 10 MB each: conf/jvm*-server.options. The others go to the
-                // console.
+                // Ten garbage collection logs of 10 MB each: conf/jvm*-server.options. All other logs go to the console.
                 new Storage.Scratch("logs", "/var/log/cassandra", "256Mi", false),
                 // The entrypoint's copies, and native libraries that the JVM unpacks.
                 new Storage.Scratch("tmp", "/tmp", "256Mi", false));
     }
 
-    /** Null where the version is none. */
+    /** Null if the version cannot be parsed. */
     @Nullable
     Version version() {
         return Version.parse(String.valueOf(version));

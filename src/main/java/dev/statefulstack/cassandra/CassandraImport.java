@@ -2,7 +2,7 @@ package dev.statefulstack.cassandra;
 
 import dev.statefulstack.adopt.ImportBase;
 
-/** Which options of the stack stand for what Cassandra's nodes have in manifests that run already. */
+/** Translates existing Cassandra manifests into stack options, for {@code import}. */
 public final class CassandraImport extends ImportBase<CassandraStack> {
     public CassandraImport() {
         super(
@@ -17,7 +17,7 @@ public final class CassandraImport extends ImportBase<CassandraStack> {
                 Word.heap("MAX_HEAP_SIZE"));
     }
 
-    /** SimpleSnitch ignores the variable, and the disks say datacenter1. */
+    /** SimpleSnitch ignores the variable, and always stores datacenter1. */
     private static Word dataCenter(String variable) {
         return new Word(variable, "", (member, calls, value) -> {
             if (!member.env(CassandraConfig.SNITCH).equals("SimpleSnitch")) {

@@ -15,7 +15,7 @@ final class CassandraOptions {
     static final Option<KeyValue> CONFIG = Option.of("config");
     static final Option<String> JVM_OPTION = Option.of("jvmOption");
 
-    /** Null where the nodes do not repair themselves. */
+    /** Unset if automated repair is off. */
     static final Option<String> REPAIR_INTERVAL = Option.of("repairInterval");
 
     static final Option<List<String>> EXTERNAL_SEEDS = Option.holding("externalSeeds", "seeds", seeds -> seeds);
@@ -25,10 +25,10 @@ final class CassandraOptions {
     /** The racks of the only data centre. */
     static final Option<Rack> RACKS = Option.of("rack");
 
-    /** Racks that came to it later. */
+    /** Racks that were added to it after the cluster was bootstrapped. */
     static final Option<Rack> LATER_RACKS = Option.of("laterRack");
 
-    /** Data centres that were described one by one. */
+    /** Explicitly declared data centres. */
     static final Option<DataCenter> DATA_CENTERS = Option.holding("dataCenter", "racks", DataCenter::rackNames);
 
     static final Option<Boolean> SYNC_WAVES = Option.of("syncWaves");

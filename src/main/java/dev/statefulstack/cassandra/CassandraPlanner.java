@@ -30,28 +30,28 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the plan of a cluster. */
+/** Computes the plan of a Cassandra stack. */
 final class CassandraPlanner {
-    /** To the console only: the files of the image take up to 10 GB, and a pod over its limit is evicted. */
+    /** Logs to the console only: the image's log files take up to 10 GB, and a pod over its emptyDir limit is evicted. */
     private static final String LOGBACK = "logback.xml";
 
     static final String CONTAINER = "cassandra";
 
-    /** Where clients connect; it opens when the pod has joined and its data has arrived. */
+    /** The client port. It opens after the node has joined the ring and finished streaming. */
     static final Port CQL = new Port("cql", 9042, Port.Role.CLIENT, "tcp");
 
-    /** Gossip and data between nodes, with TLS or without; it opens before the pod joins and stays open. */
+    /** The internode port, with or without TLS. It opens before the node joins and stays open. */
     static final Port INTRA = new Port("intra", 7000, Port.Role.PEER, "tcp");
 
     private static final String OWN_ADDRESS = "POD_IP";
 
-    /** What the image's configuration has as well, written out because it cannot change later. */
+    /** The image's default, set explicitly because it cannot change later. */
     static final int NUM_TOKENS = 16;
 
-    /** Seconds to drain: what is in memory is written to disk, and the default of 30 is too short for slow ones. */
+    /** The grace period in seconds. A drain flushes memtables, and the default of 30 is too short for slow disks. */
     private static final int GRACE = 180;
 
-    /** Seconds for gossip to settle before the next node goes. */
+    /** Seconds for gossip to settle before the next pod restarts. */
     private static final int MIN_READY = 5;
 
     /** The start script's file {@code new-disk} marks a node that had not joined when the gate was added. */
@@ -85,7 +85,7 @@ final class CassandraPlanner {
         this.seeds = seeds();
     }
 
-    /** The contract that the user named, else the one that the name shows; null where there is neither. */
+    /** The image that the user declared, otherwise the one recognised from the image name, otherwise null. */
     static @Nullable CassandraImage image(Settings settings) {
         CassandraImage named = settings.contract(CassandraOptions.IMAGE);
         ImageReference reference = settings.imageReference();
@@ -104,7 +104,7 @@ final class CassandraPlanner {
             members.add(new ServicePlan(
                     Identity.headless(center.object()), ServicePlan.Kind.MEMBERS, center.role(), ports));
             clients.add(new ServicePlan(center.object(), ServicePlan.Kind.CLIENTS, center.role(), List.of(CQL)));
-            // Any two nodes of a data centre hold common data, whatever their racks: one may go at a time.
+            // Any two nodes of a data centre can share replicas, whatever their racks, so only one may be evicted at a time.
             guards.add(new Safeguards(center.object(), center.role(), ports, 1));
         }
         members.addAll(clients);
@@ -120,7 +120,7 @@ final class CassandraPlanner {
         return GATE.applyTo(plan);
     }
 
-    /** The schedule of repairs, which works only in the file; null where there is none. Tried with 5.0.9. */
+    /** The automated repair settings, which work only in the file; null if repairs are off. Tested with 5.0.9. */
     private @Nullable String repairs() {
         String interval = settings.options().find(CassandraOptions.REPAIR_INTERVAL);
         return interval == null || !repairsItself()
@@ -136,7 +136,7 @@ final class CassandraPlanner {
         return settings.name() + "-logging";
     }
 
-    /** Whether Argo CD changes one rack after the other. */
+    /** Whether Argo CD updates the racks one at a time. */
     static boolean isInWaves(Settings settings) {
         return settings.options().find(CassandraOptions.SYNC_WAVES) != null;
     }
@@ -172,8 +172,8 @@ final class CassandraPlanner {
     }
 
     /**
-     * The image's own command, behind scripts for IPv6 and, unless nodes are told to copy no data, for a new disk. The scripts
-     * set variables with {@code printf}: checks leave out those that are set with {@code =}, and the seeds need theirs.
+     * The image's command, after scripts for IPv6 and, unless {@code auto_bootstrap} is off, for an empty volume. The scripts
+     * set variables with {@code printf}, because the checks skip variables assigned with {@code =} and must still check the seeds.
      */
     private Container.Command start(Layout.Center center) {
         String script = Template.load("cassandra/ipv6.sh").fill();
@@ -186,9 +186,9 @@ final class CassandraPlanner {
     }
 
     /**
-     * One pod after the other, because only one node may join at a time; it is ready when it has joined. The startup
-     * probe waits for the commit log to be replayed, not for the join. Killing a node that joins wedges it, so liveness
-     * asks for the port that is open all the while.
+     * Pods start in order, because only one node may join at a time; a pod is ready when it has joined. The startup
+     * probe waits for commit log replay, not for the join. A node that is killed while it joins gets stuck, so the
+     * liveness probe checks the internode port, which is open throughout.
      */
     private static Lifecycle lifecycle() {
         return new Lifecycle(
@@ -217,7 +217,7 @@ final class CassandraPlanner {
         env.add(Env.of(CassandraConfig.SNITCH, CassandraConfig.RACK_AWARE_SNITCH));
         env.add(Env.of(
                 CassandraConfig.NUM_TOKENS, Integer.toString(settings.options().get(CassandraOptions.NUM_TOKENS))));
-        // The image's own search finds IPv4 addresses only.
+        // The image's auto-detection finds only IPv4 addresses.
         env.add(Env.of(CassandraConfig.LISTEN_ADDRESS, "$(" + OWN_ADDRESS + ")"));
         env.add(Env.of(CassandraConfig.MAX_HEAP, Memory.text(memory.heap())));
         // The server of 4.x and the nodetool of early 5.0 exit without it; G1 ignores it. Source:
@@ -230,7 +230,7 @@ final class CassandraPlanner {
         return env;
     }
 
-    /** Lines of {@code cassandra.yaml} by key, so that the order of calls does not roll the pods. */
+    /** The {@code cassandra.yaml} settings, sorted so that reordering calls does not restart the pods. */
     private static Map<String, String> config(Settings settings) {
         Map<String, String> config = new TreeMap<>();
         if (settings.release() != null) {
@@ -242,7 +242,7 @@ final class CassandraPlanner {
         return config;
     }
 
-    /** The cluster keeps its users itself, so no option names a Secret. */
+    /** Cassandra stores its roles itself, so there is no password Secret. */
     static ClientNeeds clientNeeds(Settings settings) {
         Map<String, String> config = config(settings);
         String authenticator = config.getOrDefault(
@@ -280,7 +280,7 @@ final class CassandraPlanner {
         return options.toString();
     }
 
-    /** The stack's own seeds, then those of others. */
+    /** The stack's own seeds, followed by the external ones. */
     private String seeds() {
         String own = PeerExpression.of("{host}").forAll(layout.seeds(settings.dns()), ports, ",");
         StringJoiner all = new StringJoiner(",").add(own);

@@ -14,8 +14,8 @@ final class CassandraSignals {
                             "NodesDown",
                             5,
                             "max(cassandra_failuredetector_downendpointcount{$own}) > 0",
-                            "The ring has {{ $value }} nodes that others cannot reach.",
-                            "After three hours they get no more hints, and need a repair. With one more node down,"
+                            "Cassandra nodes that gossip reports as down: {{ $value }}.",
+                            "After three hours, hints are no longer stored for them, and they need a repair. With one more node down,"
                                     + " QUORUM fails.")
                     .exceptInUpdates(),
             Alert.critical(
@@ -31,7 +31,7 @@ final class CassandraSignals {
                             "sum by (pod) (increase(cassandra_storage_repairexceptions_total{$own}[10m])) > 0\nor "
                                     + "sum by (pod) (cassandra_autorepair_failedtokenrangescount{$own}) > 0",
                             "A repair of {{ $labels.pod }} has failed.",
-                            "Deleted rows return if none succeeds within gc_grace_seconds. The log of the pod has "
+                            "Deleted rows reappear if no repair succeeds within gc_grace_seconds. The pod's log has "
                                     + "the cause.")
                     .exceptInUpdates());
 

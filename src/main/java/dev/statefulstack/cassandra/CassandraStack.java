@@ -21,18 +21,18 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Apache Cassandra cluster: one data centre or several, with racks or without.
+ * An Apache Cassandra cluster with one or more data centres, and optionally racks.
  *
- * <p>Seeds, addresses, snitch, heap and the names of everything are computed. {@link #replicas} counts the pods of each
- * data centre; they are shared out evenly over its racks, and what is left over goes to the first ones.
+ * <p>The stack computes seed nodes, addresses, the snitch, the heap size and all object names. {@link #replicas} is the
+ * number of pods in each data centre. They are distributed evenly over its racks, and the first racks get the remainder.
  *
- * <p>Cluster name, data centres, racks and {@link #numTokens} are fixed at the first start: nodes refuse to start with
- * others.
+ * <p>The cluster name, a node's data centre and rack, and {@link #numTokens} cannot change after the first start: the
+ * node would refuse to start.
  */
 @CheckReturnValue
 public final class CassandraStack extends StackBase<CassandraStack> {
 
-    /** Half of the time after which deleted rows return. */
+    /** Half of the default {@code gc_grace_seconds}. */
     static final String DEFAULT_REPAIR_INTERVAL = "5d";
 
     /** Half of it is heap and a quarter direct memory: 4 GiB and 2 GiB. */
@@ -42,7 +42,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
         super(isTakenOver(options) ? BitnamiChart.defaults(options) : options);
     }
 
-    /** A cluster called {@code name}; without racks, that is the name of its client Service and StatefulSet as well. */
+    /** Creates a Cassandra stack. Without racks, its client Service and StatefulSet are also called {@code name}. */
     public static CassandraStack named(String name) {
         return new CassandraStack(options(name, CassandraImage.RELEASES.defaultImage(), "10Gi", "1", DEFAULT_MEMORY)
                 .orElse(CassandraOptions.NUM_TOKENS, CassandraPlanner.NUM_TOKENS)
@@ -50,7 +50,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Sets an image of your own, with the official image that it behaves like.
+     * Sets a custom image, and declares which version of the official image it is compatible with.
      *
      * @param contract such as {@code CassandraImage.official("5.0.8")}
      */
@@ -59,11 +59,11 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Sets the number of pods that each data centre had at the first apply. Default: its replicas. Set it before you
-     * scale up: a pod that is in the list of seeds at its first start does not stream data.
+     * Sets the number of pods that each data centre had at the first apply; only these can be seed nodes. Default: its
+     * replicas. Set it before you scale up: a new pod that is a seed node does not stream data when it joins.
      *
-     * <p>Seeds are chosen among these pods: of one rack the first one, from three pods on the first two; of several
-     * racks the first pod of up to three racks, never all pods.
+     * <p>With one rack, the first pod is the seed, or the first two if there are three or more. With several racks, the
+     * first pod of up to three racks is a seed, but never all pods.
      */
     public CassandraStack initialReplicas(int replicas) {
         return set(CassandraOptions.FOUNDING_REPLICAS, replicas);
@@ -75,21 +75,21 @@ public final class CassandraStack extends StackBase<CassandraStack> {
         return set(CassandraOptions.FOUNDING_REPLICAS.called("foundingReplicas"), replicas);
     }
 
-    /** Sets the name of the cluster. Nodes with different names do not join each other. Default: the stack's name. */
+    /** Sets {@code cluster_name}. Nodes join only a cluster with the same name. Default: the stack's name. */
     public CassandraStack clusterName(String name) {
         return set(CassandraOptions.CLUSTER_NAME, name);
     }
 
-    /** Sets the name of the only data centre. Default: {@code dc1}. Drivers need this name. */
+    /** Sets the data centre name of a cluster with a single data centre. Default: {@code dc1}. Drivers need this name. */
     public CassandraStack dataCenter(String name) {
         return set(CassandraOptions.DATA_CENTER_NAME, name);
     }
 
     /**
-     * Adds one of several data centres, or replaces an earlier description of it. Each has a client Service and a
-     * disruption budget of its own; all have the same seeds.
+     * Adds a data centre to a multi-datacenter cluster, or replaces the one of that name. Each gets its own client Service
+     * and PodDisruptionBudget; all share the same seed list.
      *
-     * @param name lower-case letters, digits and dashes: it is part of the names of objects
+     * @param name lower-case letters, digits and dashes, because it becomes part of object names
      * @param shape such as <code>dc -> dc.racks("r1", "r2", "r3").replicas(6)</code>
      */
     public CassandraStack dataCenter(String name, UnaryOperator<DataCenter> shape) {
@@ -102,20 +102,20 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Adds a rack to the only data centre, in any zone. Each rack is a StatefulSet of its own, called
-     * {@code <name>-<dc>-<rack>}. Use as many racks as your keyspaces have replicas, or none.
+     * Adds a rack that can run in any zone, in a cluster with a single data centre. Each rack is a StatefulSet called
+     * {@code <name>-<dc>-<rack>}. Use as many racks as your keyspaces' replication factor, or none.
      */
     public CassandraStack rack(String name) {
         return add(CassandraOptions.RACKS, name == null ? null : new Rack(name, null, true), name);
     }
 
-    /** Adds a rack whose pods all run in one zone. */
+    /** Adds a rack whose pods all run in one availability zone. */
     public CassandraStack rack(String name, String zone) {
         Rack rack = name == null || zone == null ? null : new Rack(name, zone, true);
         return add(CassandraOptions.RACKS, rack, name, zone);
     }
 
-    /** Adds racks, each in any zone. */
+    /** Adds several racks that can run in any zone. */
     public CassandraStack racks(String... names) {
         CassandraStack changed = this;
         for (String name : arguments(names)) {
@@ -124,32 +124,32 @@ public final class CassandraStack extends StackBase<CassandraStack> {
         return changed;
     }
 
-    /** Adds a rack that joined a running cluster: none of its pods becomes a seed. */
+    /** Adds a rack to a cluster that is already running. None of its pods becomes a seed node, so they all stream data. */
     public CassandraStack laterRack(String name) {
         return add(CassandraOptions.LATER_RACKS, name == null ? null : new Rack(name, null, false), name);
     }
 
-    /** Adds a rack in one zone that joined a running cluster: none of its pods becomes a seed. */
+    /** Adds a rack in one availability zone to a cluster that is already running. None of its pods becomes a seed node. */
     public CassandraStack laterRack(String name, String zone) {
         Rack rack = name == null || zone == null ? null : new Rack(name, zone, false);
         return add(CassandraOptions.LATER_RACKS, rack, name, zone);
     }
 
     /**
-     * Lets Argo CD change one rack after the other: each rack's StatefulSet has a sync wave of its own, so Argo CD waits until
-     * all its pods are replaced and ready before it changes the next. Without this, all racks restart at the same time.
-     * Put the whole stack into one Application, and what needs Cassandra to become ready into another one: Argo CD would
-     * wait for it first. Other tools ignore the waves.
+     * Makes Argo CD update one rack at a time: each rack's StatefulSet gets its own sync wave, and Argo CD waits for its
+     * rollout before the next. Without this, all racks restart at the same time. Put the whole stack into one Application,
+     * and workloads that need Cassandra to become ready into another, because Argo CD would wait for them first. Other
+     * tools ignore sync waves.
      */
     public CassandraStack syncWaves() {
         return record(CassandraOptions.SYNC_WAVES, true);
     }
 
     /**
-     * Adds seeds of data centres elsewhere to the list. Replaces an earlier list. Their nodes and these pods must reach
-     * each other on port 7000, and the network policy must allow it.
+     * Sets the seed nodes of data centres outside this stack, replacing an earlier list. Their nodes and the stack's pods
+     * must reach each other on port 7000, and the NetworkPolicy must allow it.
      *
-     * @param seeds full host names or addresses, with a port where it is not 7000
+     * @param seeds fully qualified host names or IP addresses, with a port if it is not 7000
      */
     public CassandraStack externalSeeds(String... seeds) {
         @Nullable String[] arguments = arguments(seeds);
@@ -157,13 +157,13 @@ public final class CassandraStack extends StackBase<CassandraStack> {
         return record(CassandraOptions.EXTERNAL_SEEDS, complete ? List.of(seeds) : null, (Object[]) arguments);
     }
 
-    /** Sets how many ranges of the ring each pod owns. Default: 16. */
+    /** Sets {@code num_tokens}, the number of token ranges (vnodes) per pod. Default: 16. */
     public CassandraStack numTokens(int tokens) {
         return set(CassandraOptions.NUM_TOKENS, tokens);
     }
 
     /**
-     * Sets the initial and maximum size of the heap, rounded down to MiB. Default: half of the memory, at most 31 GiB.
+     * Sets the initial and maximum JVM heap size, rounded down to MiB. Default: half of the memory, at most 31 GiB.
      * Direct memory is always a quarter of the memory.
      *
      * @param size a Kubernetes quantity such as {@code 4Gi}
@@ -173,9 +173,8 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Sets how often each node compares all its data with the other replicas, and repairs it. Default: {@code 5d}. Keep it
-     * well below the {@code gc_grace_seconds} of your tables, or deleted rows return. Needs Cassandra 5.0.8; older versions
-     * have no repairs of their own.
+     * Sets the interval of Cassandra's automated anti-entropy repair. Default: {@code 5d}. Keep it well below your tables'
+     * {@code gc_grace_seconds}, or deleted rows reappear. Needs Cassandra 5.0.8; older versions have no automated repair.
      *
      * @param interval such as {@code 5d} or {@code 36h}
      */
@@ -183,42 +182,42 @@ public final class CassandraStack extends StackBase<CassandraStack> {
         return set(CassandraOptions.REPAIR_INTERVAL, interval);
     }
 
-    /** Switches the nodes' own repairs off, for those who run {@code nodetool repair} or Reaper. */
+    /** Disables automated repair. Use it if you schedule {@code nodetool repair} or Reaper yourself. */
     public CassandraStack withoutRepairs() {
         return forget(CassandraOptions.REPAIR_INTERVAL);
     }
 
     /**
-     * Sets a line of {@code cassandra.yaml}, or replaces an earlier value. Computed keys are refused, and the message
-     * names the option to use instead.
+     * Overrides a setting of {@code cassandra.yaml}, or replaces an earlier value. A setting that the stack computes is an
+     * error, and the message names the option to use instead.
      *
-     * @param key such as {@code authenticator}, with dots for nested ones
-     * @param value one word: the image's start script splits at blanks
+     * @param key such as {@code authenticator}; join nested keys with dots
+     * @param value without spaces or quotes, because the image's start script splits at whitespace
      */
     public CassandraStack config(String key, String value) {
         return put(CassandraOptions.CONFIG, entry(key, value), key, value);
     }
 
-    /** Adds an option of the JVM, such as {@code -Dcassandra.ring_delay_ms=60000}. */
+    /** Adds a JVM option, such as {@code -Dcassandra.ring_delay_ms=60000}. */
     public CassandraStack jvmOption(String option) {
         return put(CassandraOptions.JVM_OPTION, option, option);
     }
 
     /**
-     * Goes on with the volumes of a release of Bitnami's chart, online and one pod after the other. The stack is called
-     * like the release's client Service, and the {@link #image} has the version that runs now.
+     * Migrates a release of Bitnami's Helm chart in place: reuses its PVCs and replaces its pods in a rolling update. Name
+     * the stack after the release's client Service, and set {@link #image} to the version that is running.
      *
-     * <p>Selectors, labels, user and directories are those of the chart then, and so are its defaults: the cluster
-     * {@code cassandra} with the data centre {@code datacenter1}, 256 tokens, and users with passwords. Where the
-     * chart's values say something else, call {@link #clusterName}, {@link #dataCenter(String)} or {@link #numTokens}.
+     * <p>The stack keeps the chart's selectors, labels, user id and directories. It also uses the chart's defaults: the
+     * cluster name {@code cassandra}, the data centre {@code datacenter1}, 256 tokens, and password authentication. If your
+     * chart values differ, call {@link #clusterName}, {@link #dataCenter(String)} or {@link #numTokens}.
      */
     public CassandraStack takesOver(BitnamiRelease release) {
         return takeOver(release);
     }
 
     /**
-     * The address that drivers in the cluster connect to first: {@code cassandra.production.svc.cluster.local:9042}.
-     * With several data centres, it is that of the first one.
+     * Returns the contact point for drivers in the Kubernetes cluster: {@code cassandra.production.svc.cluster.local:9042}.
+     * With several data centres, it is that of the first.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -228,7 +227,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * The address that drivers with this local data centre connect to first.
+     * Returns the contact point for drivers that use this local data centre.
      *
      * @throws InvalidStackException if there is a finding of severity error
      * @throws IllegalArgumentException if there is no such data centre
@@ -243,11 +242,11 @@ public final class CassandraStack extends StackBase<CassandraStack> {
             names.add(center.name());
         }
         throw new IllegalArgumentException(
-                settings.name() + " has no data centre '" + dataCenter + "'; there are " + names);
+                settings.name() + " has no data centre '" + dataCenter + "'; it has " + names);
     }
 
     /**
-     * The data centre of {@link #contactPoint()}, which drivers want to be told as the local one: {@code dc1}.
+     * Returns the local data centre that drivers must set for {@link #contactPoint()}: {@code dc1}.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -259,7 +258,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
         return settings.dns().service(center.object()) + ":" + CassandraPlanner.CQL.number();
     }
 
-    /** Users may pass null all the same; findings tell them so. */
+    /** Keeps a null array as one null argument, so that validation reports it. */
     private static @Nullable String[] arguments(@Nullable String... texts) {
         return texts == null ? new @Nullable String[] {null} : texts;
     }

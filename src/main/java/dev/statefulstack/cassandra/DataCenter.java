@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of several data centres: its racks and its size. Every call returns a changed copy.
+ * The racks and size of one data centre in a multi-datacenter cluster. Immutable: every method returns a copy.
  *
  * <pre>
  * {@code .dataCenter("dc1", dc -> dc.rack("r1", "zone-a").rack("r2", "zone-b").rack("r3", "zone-c").replicas(6))
@@ -42,12 +42,12 @@ public final class DataCenter {
         return with(rack(name, null, true), name != null);
     }
 
-    /** Adds a rack whose pods all run in one zone. */
+    /** Adds a rack whose pods all run in one availability zone. */
     public DataCenter rack(String name, String zone) {
         return with(rack(name, zone, true), name != null && zone != null);
     }
 
-    /** Adds racks, each in any zone. */
+    /** Adds several racks that can run in any zone. */
     public DataCenter racks(String... names) {
         if (names == null) {
             return with(Rack.ONLY, false);
@@ -59,22 +59,25 @@ public final class DataCenter {
         return changed;
     }
 
-    /** Adds a rack that joined a running cluster: none of its pods becomes a seed. */
+    /** Adds a rack to a cluster that is already running. None of its pods becomes a seed node, so they all stream data. */
     public DataCenter laterRack(String name) {
         return with(rack(name, null, false), name != null);
     }
 
-    /** Adds a rack in one zone that joined a running cluster: none of its pods becomes a seed. */
+    /** Adds a rack in one availability zone to a cluster that is already running. None of its pods becomes a seed node. */
     public DataCenter laterRack(String name, String zone) {
         return with(rack(name, zone, false), name != null && zone != null);
     }
 
-    /** Sets the number of this data centre's pods, over all its racks. Default: that of the stack. */
+    /** Sets the number of pods in this data centre, across all its racks. Default: the stack's replicas. */
     public DataCenter replicas(int replicas) {
         return new DataCenter(name, racks, replicas, initialReplicas, complete);
     }
 
-    /** Sets the number of pods that this data centre began with. Default: that of the stack, else its replicas. */
+    /**
+     * Sets the number of pods that this data centre had at its first apply; only these can be seed nodes. Default: the
+     * stack's value, otherwise the data centre's replicas.
+     */
     public DataCenter initialReplicas(int replicas) {
         return new DataCenter(name, racks, this.replicas, replicas, complete);
     }
@@ -92,7 +95,7 @@ public final class DataCenter {
         return new DataCenter(name, more, replicas, initialReplicas, complete && isComplete);
     }
 
-    /** Users may pass null all the same; findings tell them so. */
+    /** Tolerates a null name, which validation reports later. */
     private static Rack rack(@Nullable String name, @Nullable String zone, boolean founding) {
         return new Rack(String.valueOf(name), zone, founding);
     }
@@ -105,7 +108,7 @@ public final class DataCenter {
         return name;
     }
 
-    /** As declared; the rack that every data centre has where none is. */
+    /** The declared racks, or the default rack if there are none. */
     List<Rack> racks() {
         return racks.isEmpty() ? List.of(Rack.ONLY) : racks;
     }
@@ -130,7 +133,7 @@ public final class DataCenter {
         return complete;
     }
 
-    /** As the user typed it: {@code dc -> dc.rack("r1").rack("r2").replicas(4)}. */
+    /** The equivalent Java expression, for findings: {@code dc -> dc.rack("r1").rack("r2").replicas(4)}. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("dc -> dc");

@@ -12,27 +12,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which data centres, racks and pods there are, and which of the pods are seeds.
+ * The topology of a cluster: its data centres, racks, pods and seed nodes.
  *
- * <p>A cluster without declared racks is one StatefulSet called like the stack. Once racks or data centres are
- * declared, every name holds data centre and rack, so that a further one renames nothing.
+ * <p>A cluster without declared racks is one StatefulSet named after the stack. Once racks or data centres are
+ * declared, every name includes data centre and rack, so that adding another renames nothing.
  */
 record Layout(List<Center> centers) {
     private static final String DATA_CENTER_LABEL = Labels.OWN + "dc";
     private static final String RACK_LABEL = Labels.OWN + "rack";
 
-    /** The data centre where the user names none. Source: the image's cassandra-rackdc.properties. */
+    /** Source: the image's cassandra-rackdc.properties. */
     static final String DEFAULT_DATA_CENTER = "dc1";
 
-    /** Most racks that give a seed: about three seeds a data centre. Source: DataStax documentation. */
+    /** The maximum number of seeds per data centre. Source: DataStax documentation. */
     private static final int MOST_SEEDS = 3;
 
     /**
      * A data centre.
      *
-     * @param about where the user described it, or null
-     * @param object the name of its client Service and its guards
-     * @param declared whether its name stands in the names of objects
+     * @param about the call that declared it, or null
+     * @param object the name of its client Service, PodDisruptionBudget and NetworkPolicy
+     * @param declared whether object names include its name
      */
     record Center(
             String name, @Nullable Setting<?> about, String object, boolean declared, Role role, List<Part> parts) {
@@ -56,16 +56,16 @@ record Layout(List<Center> centers) {
     /**
      * The pods of one rack.
      *
-     * @param founders how many of them there were when the cluster was founded
+     * @param founders the number of its pods when the cluster was bootstrapped
      */
     record Part(Rack rack, Identity identity, int founders) {
-        /** Founders that are still there. */
+        /** The number of initial pods that still exist. */
         int foundersLeft() {
             return Math.min(founders, identity.replicas());
         }
     }
 
-    /** The layout as it was described, also where that makes no sense. */
+    /** The layout as declared, even if it is invalid. */
     static Layout of(Settings settings) {
         List<Center> centers = new ArrayList<>();
         List<Rack> racks = new ArrayList<>(settings.options().values(CassandraOptions.RACKS));
@@ -117,18 +117,17 @@ record Layout(List<Center> centers) {
         return new Center(described.name(), about, object, declared, role, List.copyOf(parts));
     }
 
-    /** An even share; what is left over goes to the first ones, one each. */
+    /** Distributes pods evenly; the first racks get one more each for the remainder. */
     private static int share(int pods, int racks, int index) {
         return pods / racks + (index < pods % racks ? 1 : 0);
     }
 
     /**
-     * The pods that others ask for the way into the cluster, the same list for everybody.
+     * The seed nodes, which are the same for every pod.
      *
-     * <p>A seed joins without taking over data, so only pods that founded the cluster may be seeds. Two rather than one,
-     * because with a single one that is away nobody else can restart; never all, because a seed that lost its disk comes
-     * back empty. Source: apache/cassandra locator/SimpleSeedProvider.java and service/StorageService.java; which ones
-     * is our own rule.
+     * <p>A seed joins without streaming data, so only initial pods may be seeds. Two are better than one, because no node
+     * can restart while the only seed is down. Not all pods are seeds, because a seed that lost its disk comes back empty.
+     * Source: apache/cassandra locator/SimpleSeedProvider.java and service/StorageService.java; the selection is our own.
      */
     List<Member> seeds(Dns dns) {
         List<Member> seeds = new ArrayList<>();

@@ -7,16 +7,16 @@ import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import java.util.List;
 
-/** How nodes start, are probed and stop in the finished manifests. */
+/** Checks the start order, probes and shutdown of Cassandra pods in manifests. */
 final class LifecycleRules implements Check {
     private static final Rule PARALLEL = Rule.warning(
             "cassandra-parallel-bootstrap",
-            "only one node can join at a time; the others stop and try again",
+            "only one node can join at a time; the others exit and restart",
             "apache/cassandra service/StorageService.java; jaegertracing/helm-charts issue 555");
     private static final Rule LIVENESS = Rule.error(
             "cassandra-liveness-needs-cql",
-            "the port for clients opens only after the node has joined, so a node that takes long to join is"
-                    + " killed, and version 5.0 then stays stuck",
+            "the CQL port opens only after the node has joined, so the probe kills a node that is still streaming,"
+                    + " and version 5.0 then stays stuck",
             "apache/cassandra service/CassandraDaemon.java and dht/RangeStreamer.java; helm/charts pull request 1227");
     private static final Rule NODETOOL = Rule.warning(
             "cassandra-nodetool-probe",
@@ -28,11 +28,11 @@ final class LifecycleRules implements Check {
             "statefulstack");
     private static final Rule GRACE = Rule.warning(
             "cassandra-grace-too-short",
-            "the node first writes its memory to disk; if it is killed earlier, it replays its commit log at the"
+            "the node first flushes its memtables; if it is killed earlier, it replays its commit log at the"
                     + " next start",
             "apache/cassandra service/StorageService.java, StorageServiceShutdownHook");
 
-    /** Seconds below which a probe by nodetool fails on a busy node. */
+    /** The minimum timeout in seconds for a nodetool probe on a busy node. */
     private static final int NODETOOL_TIMEOUT = 10;
 
     private static final int LEAST_GRACE = 60;
@@ -69,13 +69,13 @@ final class LifecycleRules implements Check {
         String command = node.command("livenessProbe", "exec", "command");
         boolean asksClients = port.equals(CassandraPlanner.CQL.name())
                 || port.equals(Integer.toString(CassandraPlanner.CQL.number()));
-        // While a node joins, nodetool answers already.
+        // nodetool is fine here: it already responds while a node joins.
         if (asksClients || command.contains("cqlsh")) {
             node.reportSet(
                     LIVENESS,
                     "container " + CassandraPlanner.CONTAINER + " livenessProbe",
-                    command.isEmpty() ? "the probe asks for port " + port : "the probe runs " + command.strip(),
-                    "ask for port " + CassandraPlanner.INTRA.name() + ", or leave the liveness probe out");
+                    command.isEmpty() ? "the probe checks port " + port : "the probe runs " + command.strip(),
+                    "probe port " + CassandraPlanner.INTRA.name() + ", or remove the liveness probe");
         }
     }
 
@@ -86,8 +86,8 @@ final class LifecycleRules implements Check {
                     NODETOOL,
                     "container " + CassandraPlanner.CONTAINER + " " + probe,
                     "the probe runs nodetool and waits only " + timeout + " s",
-                    "ask for port " + CassandraPlanner.CQL.name() + ", or wait for " + NODETOOL_TIMEOUT
-                            + " s at least");
+                    "use a tcpSocket probe on port " + CassandraPlanner.CQL.name() + ", or set timeoutSeconds to at least "
+                            + NODETOOL_TIMEOUT);
         }
     }
 
@@ -98,7 +98,7 @@ final class LifecycleRules implements Check {
                     DECOMMISSION,
                     "container " + CassandraPlanner.CONTAINER + " lifecycle.preStop",
                     "preStop runs " + command.strip(),
-                    "run nodetool drain there, and decommission by hand before you scale down");
+                    "run nodetool drain there, and decommission manually before you scale down");
         }
         int grace = Nodes.integer(
                 node.document().root(), DEFAULT_GRACE, "spec", "template", "spec", "terminationGracePeriodSeconds");

@@ -8,16 +8,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a pod's memory is shared out, in MiB. The image would go by the memory of the node, and be killed. Source:
- * apache/cassandra conf/cassandra-env.sh.
+ * The split of a pod's memory, in MiB. The image's default is based on the Kubernetes node's memory, which gets the
+ * container OOMKilled. Source: apache/cassandra conf/cassandra-env.sh.
  *
- * @param heap half of the memory, where the user says nothing
- * @param direct what buffers outside of the heap may take: a quarter
+ * @param heap half of the memory by default
+ * @param direct the limit for off-heap buffers: a quarter of the memory
  */
 record Memory(long heap, long direct) {
     static final long MIB = 1 << 20;
 
-    /** Beyond, a JVM needs longer pointers, and a larger heap holds less. */
+    /** The limit for compressed object pointers: a slightly larger heap holds fewer objects. */
     static final long LARGEST_HEAP = 31_744;
 
     static Memory of(Settings settings) {
@@ -50,7 +50,7 @@ record Memory(long heap, long direct) {
         return Math.min(heap / 4, 100 * cores.setScale(0, RoundingMode.CEILING).longValue());
     }
 
-    /** As the start script and the JVM read it. */
+    /** Formats a size for the start script and the JVM. */
     static String text(long mebibytes) {
         return mebibytes + "M";
     }

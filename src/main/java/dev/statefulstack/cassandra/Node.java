@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A StatefulSet whose pods are Cassandra nodes, as it stands in the manifests. */
+/** A StatefulSet of Cassandra nodes, as read from manifests. */
 final class Node extends ServerBase {
     private Node(Workload set, MapNode container) {
         super(set, container);
@@ -28,7 +28,7 @@ final class Node extends ServerBase {
         return nodes;
     }
 
-    /** The variable's text, or what the image takes where there is no such variable. */
+    /** The variable's value, or the given default if it is not set. */
     String env(String variable, String otherwise) {
         return variable(variable) == null ? otherwise : env(variable);
     }
@@ -41,7 +41,7 @@ final class Node extends ServerBase {
         return set().namespace().equals(other.set().namespace());
     }
 
-    /** Whether the pods have the labels that the selector wants. */
+    /** Whether the selector matches the pods. */
     boolean isSelectedBy(Map<String, String> selector) {
         return Workload.selects(selector, set().podLabels());
     }

@@ -12,43 +12,43 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a node is told about itself in the finished manifests: addresses, rack, memory, directories. */
+/** Checks each Cassandra node's addresses, rack, memory and directories in manifests. */
 final class NodeRules implements Check {
-    /** For options too, where the user's line is known. */
+    /** Also reported for options, by {@link CassandraChecks}. */
     static final Rule HEAP_OVER_LIMIT = Rule.fatal(
                     "cassandra-heap-over-limit",
-                    "threads, off-heap memory and the page cache need the rest; without it, the kernel kills the"
-                            + " process",
+                    "threads, off-heap memory and the page cache need the rest; without it, the container is"
+                            + " OOMKilled",
                     CassandraChecks.START_SCRIPT + "; bitnami/charts issue 3104")
             .fixInJava("call .memory(size): it gives the heap half of it and direct memory a quarter");
 
     private static final Rule HEAP_UNSET = Rule.error(
                     "cassandra-heap-unset",
-                    "the start script then sizes the heap by the memory of the node, not of the pod, and the kernel"
-                            + " kills the process",
+                    "the start script then sizes the heap from the Kubernetes node's memory, not the pod's limit, and"
+                            + " the container is OOMKilled",
                     CassandraChecks.START_SCRIPT
                             + "; docker-library/cassandra issue 289; bitnami/charts pull request 25153")
-            .fixInJava("call .heap(size) or .memory(size), and leave the variable");
+            .fixInJava("call .heap(size) or .memory(size), and keep the computed variable");
     private static final Rule RACK_IGNORED = Rule.error(
             "cassandra-rack-without-gpfs",
             "other snitches do not read data centre and rack, so all replicas may end up in one zone",
             "docker-library/cassandra issue 57; bitnami/charts issue 4408");
     private static final Rule UNSAFE = Rule.error(
             "cassandra-sed-unsafe-value",
-            "the image writes the value into its configuration with sed and does not escape it: the value is cut"
-                    + " off, or the container exits",
+            "the image writes the value into its configuration with sed and does not escape it: the value is"
+                    + " truncated, or the container exits",
             CassandraChecks.ENTRYPOINT);
     private static final Rule LOCALHOST = Rule.error(
                     "cassandra-listen-localhost",
                     "an empty address leaves localhost in the configuration, and other nodes cannot connect to a"
                             + " wildcard address",
                     CassandraChecks.ENTRYPOINT + "; apache/cassandra conf/cassandra.yaml")
-            .fixInJava("leave the computed value: the pod's address");
+            .fixInJava("keep the computed value: the pod's IP address");
     private static final Rule CONFIG_MOUNT = Rule.error(
                     "cassandra-config-mount",
                     "the image's entrypoint rewrites these files in place, so the container exits",
                     CassandraChecks.ENTRYPOINT + "; docker-library/cassandra issue 165; helm/charts issue 14098")
-            .fixInJava("call .config(key, value) for lines of cassandra.yaml; mount other files elsewhere");
+            .fixInJava("call .config(key, value) for settings of cassandra.yaml; mount other files elsewhere");
     private static final Rule COMMAND = Rule.warning(
             "cassandra-command-override",
             "the entrypoint reads its variables only if it runs cassandra, so seeds and names are missing",
@@ -58,9 +58,8 @@ final class NodeRules implements Check {
             "a new volume belongs to root, and the image's user cannot write to it",
             "bitnami/containers issue 19069");
     private static final Rule DATA_LOST = Rule.warning(
-            "cassandra-emptydir-data", "the data is gone when the pod moves to another node", "statefulstack");
-
-    /** Variables that the entrypoint writes by sed. */
+            "cassandra-emptydir-data", "the data is lost when the pod is deleted or rescheduled", "statefulstack");
+    /** Variables that the entrypoint writes into the configuration with sed. */
     private static final List<String> WRITTEN_BY_SED = List.of(
             CassandraConfig.SEEDS,
             CassandraConfig.CLUSTER_NAME,
@@ -100,7 +99,7 @@ final class NodeRules implements Check {
             node.reportEnv(
                     RACK_IGNORED,
                     CassandraConfig.SNITCH,
-                    "the snitch is " + (snitch.isEmpty() ? "the image's own, SimpleSnitch" : snitch),
+                    "the snitch is " + (snitch.isEmpty() ? "the image's default, SimpleSnitch" : snitch),
                     "set " + CassandraConfig.SNITCH + " to " + CassandraConfig.RACK_AWARE_SNITCH);
         }
     }
@@ -116,7 +115,7 @@ final class NodeRules implements Check {
                         LOCALHOST,
                         variable,
                         variable + " is '" + value + "'",
-                        "take the field status.podIP, or remove the variable");
+                        "set it from the field status.podIP, or remove the variable");
             }
         }
     }
@@ -152,7 +151,7 @@ final class NodeRules implements Check {
         }
     }
 
-    /** What {@code -Xmx} takes, in bytes; null for anything else. */
+    /** Parses a {@code -Xmx} size into bytes; null if it is malformed. */
     private static @Nullable Long jvmSize(String text) {
         if (text.isEmpty()) {
             return null;
@@ -173,16 +172,16 @@ final class NodeRules implements Check {
                         CONFIG_MOUNT,
                         "container " + CassandraPlanner.CONTAINER + " volumeMounts",
                         "the volume '" + name + "' is mounted at " + path,
-                        "let an init container copy the files into an emptyDir that is mounted there, or pass lines of"
-                                + " cassandra.yaml by the image's CASSANDRA_* variables");
+                        "copy the files with an init container into an emptyDir that is mounted there, or configure"
+                                + " cassandra.yaml through the image's CASSANDRA_* variables");
             }
         }
         if (!claimed) {
             node.reportSet(
                     DATA_LOST,
                     "spec.volumeClaimTemplates",
-                    "nothing claimed is mounted at " + CassandraImage.DATA,
-                    "mount a claim of volumeClaimTemplates there");
+                    "no PVC is mounted at " + CassandraImage.DATA,
+                    "mount a PVC from volumeClaimTemplates there");
         }
         MapNode pod = node.document().root();
         // As root, the entrypoint changes the owner itself. Source: docker-library/cassandra docker-entrypoint.sh.
@@ -205,14 +204,14 @@ final class NodeRules implements Check {
     private static void command(Node node) {
         String program = node.command("command");
         String arguments = node.command("args");
-        // A script may do its part first.
+        // A wrapper script may run before the entrypoint.
         if ((!program.isEmpty() && !program.contains("docker-entrypoint.sh cassandra"))
                 || !(arguments.isEmpty() || (arguments + " ").startsWith("cassandra ") || arguments.startsWith("-"))) {
             node.reportSet(
                     COMMAND,
                     "container " + CassandraPlanner.CONTAINER + " command",
                     "the container runs " + (program + " " + arguments).strip(),
-                    "leave command out, and begin args with \"cassandra\", \"-f\"");
+                    "remove command, and start args with \"cassandra\", \"-f\"");
         }
     }
 }

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An entry of the list of seeds.
+ * An entry of the seed list.
  *
- * @param port empty where it is the usual one
+ * @param port empty for the default port
  */
 record Seed(String host, String port) {
     /** Splits a port off; an IPv6 address has several colons, and no port here. */
@@ -37,7 +37,7 @@ record Seed(String host, String port) {
         return legalPort && (name || isIpv6());
     }
 
-    /** Whether it is a number and not a name. */
+    /** Whether it is an IP address and not a name. */
     boolean isAddress() {
         int dot = host.lastIndexOf('.');
         return isIpv6() || Names.isDecimal(host.substring(dot + 1), 3);

@@ -8,24 +8,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Seeds in the finished manifests, where an edit may have changed them. */
+/** Checks the seed nodes in manifests. */
 final class SeedRules implements Check {
     static final Rule MISSING = Rule.error(
                     "cassandra-seeds-missing",
-                    "a pod without another seed bootstraps a cluster of its own, and nothing fails: each pod shows"
-                            + " one node",
+                    "a pod that is its own only seed silently bootstraps a separate cluster, so each pod sees a"
+                            + " ring of one node",
                     CassandraChecks.ENTRYPOINT)
-            .fixInJava("leave the computed value, or name one or two pods");
+            .fixInJava("keep the computed value, or list one or two pods");
     static final Rule UNRESOLVABLE = Rule.error(
                     "cassandra-seed-unresolvable",
-                    "a node stops if none of the seed names resolves, even if it has data",
+                    "a node exits if none of the seed names resolves, even if it has data",
                     "apache/cassandra locator/SimpleSeedProvider.java and config/DatabaseDescriptor.java;"
                             + " kubernetes/examples issue 89")
             .replacing("headless-missing-publish-not-ready");
     static final Rule SERVICE = Rule.error(
                     "cassandra-seed-service-name",
-                    "a node takes itself for a seed if a seed name resolves to its own address: the name of a"
-                            + " Service resolves to any node or none, addresses of pods change, and a bare host"
+                    "a node treats itself as a seed if a seed name resolves to its own address: a Service name"
+                            + " resolves to any node or none, pod IP addresses change, and a bare host"
                             + " name resolves only in its own pod",
                     "apache/cassandra locator/SimpleSeedProvider.java; kubernetes issue 40872")
             .replacing("peer-via-client-service");
@@ -33,22 +33,21 @@ final class SeedRules implements Check {
                     "cassandra-all-seeds",
                     "a seed does not stream data when it joins, so a pod that lost its disk would come back empty",
                     "apache/cassandra service/StorageService.java; kubernetes/examples issue 175")
-            .fixInJava("add pods: .replicas(3), or take seeds out of the list");
+            .fixInJava("add pods with .replicas(3), or remove seeds from the list");
     private static final Rule DIFFER = Rule.error(
             "cassandra-seeds-differ",
             "nodes with different seeds can bootstrap a second cluster of the same name",
             "DataStax documentation: the same seeds everywhere");
     static final Rule MANY = Rule.warning(
             "cassandra-many-seeds",
-            "the server warns above 20: each is asked in every round of gossip",
+            "Cassandra warns about more than 20 seeds, because they add gossip overhead",
             "apache/cassandra locator/SimpleSeedProvider.java");
     static final Rule BLOCKED = Rule.error(
                     "cassandra-external-seeds-blocked",
-                    "nodes connect to each other in both directions, and the network policy admits only the pods of"
+                    "nodes connect to each other in both directions, and the NetworkPolicy admits only the pods of"
                             + " this cluster",
                     "statefulstack")
-            .fixInJava("let the other nodes in by an edit of the NetworkPolicy that adds an ipBlock or"
-                    + " namespaceSelector, or"
+            .fixInJava("edit the NetworkPolicy to add an ipBlock or namespaceSelector for the other nodes, or"
                     + " call .withoutNetworkPolicy()");
 
     @Override

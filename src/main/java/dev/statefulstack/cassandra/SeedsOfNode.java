@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** The list of seeds of one set, looked at among all sets and Services. */
+/** Checks one StatefulSet's seed list against all StatefulSets and Services. */
 final class SeedsOfNode {
-    /** Above, the server warns. */
+    /** Cassandra warns about more seeds than this. */
     private static final int MANY = 20;
 
     private final Node node;
     private final List<Node> nodes;
     private final List<Document> documents;
 
-    /** Pods of these manifests that are seeds, with the host names that stand for them. */
+    /** The seed pods in these manifests, each with its host name. */
     private final Map<String, String> own = new TreeMap<>();
 
-    /** Whether there are seeds elsewhere. */
+    /** Whether any seed is outside these manifests. */
     private boolean external;
 
     SeedsOfNode(Node node, List<Node> nodes, List<Document> documents) {
@@ -51,7 +51,7 @@ final class SeedsOfNode {
             add(
                     seeds.get(0).isAddress() ? SeedRules.SERVICE : SeedRules.UNRESOLVABLE,
                     "none of " + text + " is a pod of " + sets(),
-                    "name at least one pod of each data centre, by its DNS name");
+                    "list at least one pod of each data centre, by its DNS name");
         }
         if (seeds.size() > MANY) {
             add(SeedRules.MANY, seeds.size() + " seeds", "two or three for each data centre are enough");
@@ -77,7 +77,7 @@ final class SeedsOfNode {
                     text.isEmpty()
                             ? CassandraConfig.SEEDS + " is not set, so it is the pod's own address"
                             : CassandraConfig.SEEDS + " is " + text + ", which differs from pod to pod",
-                    "name one or two pods, the same on all of them: " + firstPod());
+                    "list the same one or two seed pods on all nodes: " + firstPod());
         }
     }
 
@@ -94,12 +94,12 @@ final class SeedsOfNode {
             add(
                     SeedRules.SERVICE,
                     "'" + seed + "' is " + (service ? "a Service" : "not a full DNS name"),
-                    "name pods: <pod>.<headless Service>.<namespace>.svc.<domain>");
+                    "list pods: <pod>.<headless Service>.<namespace>.svc.<domain>");
         } else if (isPod(pod)) {
             // A stack of the same name in another Kubernetes cluster has the same pods in another domain.
             external |= !own.merge(pod, seed.host(), (first, other) -> first).equals(seed.host());
         } else if (seed.labels().length > 1 && isService(seed.labels()[1])) {
-            add(SeedRules.UNRESOLVABLE, "there is no pod '" + pod + "'", "name pods of " + sets());
+            add(SeedRules.UNRESOLVABLE, "there is no pod '" + pod + "'", "list pods of " + sets());
         } else {
             external = true;
         }
@@ -111,18 +111,18 @@ final class SeedsOfNode {
             pods += other.set().replicas();
         }
         if (pods > 1 && own.size() == pods && !external) {
-            add(SeedRules.ALL, "all " + pods + " pods are seeds", "take seeds out of the list, or add pods");
+            add(SeedRules.ALL, "all " + pods + " pods are seeds", "remove seeds from the list, or add pods");
         }
     }
 
-    /** The Service has to publish pods that are not ready: a seed is asked for before it is. */
+    /** The Service must publish pods that are not ready, because seed names are resolved before the seeds are ready. */
     private void published(Document service) {
         if (!own.isEmpty()
                 && service.name().equals(node.set().serviceName())
                 && !Nodes.text(service.root(), "spec", "publishNotReadyAddresses")
                         .equals("true")) {
             service.report(
-                    // The kubelet writes a pod's own name into its hosts file, so that a first seed may get by.
+                    // The kubelet writes a pod's own name into its hosts file, so the first seed may start anyway.
                     service.isFromFile() ? SeedRules.UNRESOLVABLE.as(Severity.WARNING) : SeedRules.UNRESOLVABLE,
                     "spec.publishNotReadyAddresses",
                     service.name() + " publishes only pods that are ready, and no seed is ready before it has started",
@@ -138,7 +138,7 @@ final class SeedsOfNode {
                     SeedRules.BLOCKED,
                     "spec.ingress",
                     "port " + CassandraPlanner.INTRA.number() + " is open to pods of this cluster only",
-                    "add an ipBlock or a namespaceSelector that lets the other nodes in");
+                    "add an ipBlock or a namespaceSelector that admits the other nodes");
         }
     }
 
@@ -167,7 +167,7 @@ final class SeedsOfNode {
         return found;
     }
 
-    /** Whether a set has the pod, or would have with more replicas; what is wrong then, the shared checks say. */
+    /** Whether the pod name belongs to one of the StatefulSets. The general checks report an ordinal out of range. */
     private boolean isPod(String name) {
         int dash = name.lastIndexOf('-');
         if (dash > 0 && Names.isDecimal(name.substring(dash + 1), 9)) {

@@ -11,28 +11,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Services and disruption budgets of nodes in the finished manifests. */
+/** Checks Cassandra's Services and PodDisruptionBudgets in manifests. */
 final class ServiceRules implements Check {
     private static final Rule JMX = Rule.info(
             "cassandra-jmx-published",
-            "JMX listens on localhost only, so nobody can reach it through a Service",
+            "JMX listens on localhost only, so it is unreachable through a Service",
             CassandraChecks.START_SCRIPT + ", LOCAL_JMX");
     private static final Rule INTERNODE = Rule.warning(
             "cassandra-client-exposes-internode",
-            "the port between nodes requires no password, and nodes cannot use one address that stands for all of them",
+            "the internode port has no authentication, and nodes cannot reach each other through a load-balanced address",
             "statefulstack");
     private static final Rule IPV6 = Rule.warning(
                     "cassandra-ipv6-auto",
-                    "the image finds IPv4 addresses only, so localhost stays",
+                    "the image detects only IPv4 addresses, so the listen address stays localhost",
                     CassandraChecks.ENTRYPOINT)
-            .fixInJava("leave the computed value: the pod's address");
+            .fixInJava("keep the computed value: the pod's IP address");
     private static final Rule BUDGET = Rule.error(
             "cassandra-pdb-per-rack",
-            "any two nodes of a data centre can hold replicas of the same data: with a budget for each rack, one"
-                    + " node of each rack can be evicted at the same time, and no quorum is left",
-            "k8ssandra/cass-operator pkg/reconciliation: one budget for each data centre");
-
-    /** Where JMX listens, on loopback. */
+            "any two nodes of a data centre can hold replicas of the same data: with a PodDisruptionBudget per rack, one"
+                    + " node of each rack can be evicted at the same time, and QUORUM requests fail",
+            "k8ssandra/cass-operator pkg/reconciliation: one PodDisruptionBudget per data centre");
+    /** The JMX port, which listens on loopback only. */
     private static final int JMX_PORT = 7199;
 
     @Override
@@ -59,7 +58,7 @@ final class ServiceRules implements Check {
                         INTERNODE,
                         "spec.ports",
                         service.name() + " has the port " + CassandraPlanner.INTRA.number(),
-                        "leave it to the headless Service");
+                        "expose it only on the headless Service");
             }
         }
     }
@@ -84,8 +83,8 @@ final class ServiceRules implements Check {
                 node.reportEnv(
                         IPV6,
                         CassandraConfig.LISTEN_ADDRESS,
-                        service.name() + " is of IPv6, and the image looks for the address itself",
-                        "take the field status.podIP, and add -Djava.net.preferIPv4Stack=false to JVM_EXTRA_OPTS");
+                        service.name() + " uses IPv6, and the image auto-detects the listen address",
+                        "set it from the field status.podIP, and add -Djava.net.preferIPv4Stack=false to JVM_EXTRA_OPTS");
             }
         }
     }
@@ -106,9 +105,9 @@ final class ServiceRules implements Check {
                 budget.report(
                         BUDGET,
                         "spec.selector",
-                        "the budget counts " + node.set().name() + " and not " + String.join(", ", left)
+                        "the PodDisruptionBudget selects " + node.set().name() + " but not " + String.join(", ", left)
                                 + " of the same data centre",
-                        "select the pods of the whole data centre, without the label of the rack");
+                        "select the pods of the whole data centre, without the rack label");
             }
         }
     }

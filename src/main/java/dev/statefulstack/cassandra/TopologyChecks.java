@@ -1,5 +1,6 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Identity;
@@ -15,21 +16,21 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with data centres, racks, sizes and seeds. */
+/** Validates the data centres, racks, replicas and seeds of a Cassandra stack. */
 final class TopologyChecks extends ChecksBase {
     private static final Rule ZONE = Rule.fatal(
             "label-illegal",
-            "no node can have it as a label, so no pod would run",
+            "no Kubernetes node can have this label value, so no pod would be scheduled",
             "apimachinery pkg/util/validation/validation.go");
     private static final Rule MIXED = Rule.fatal(
             "cassandra-topology-mixed",
-            "racks and names that are set on the stack itself belong to its only data centre",
+            "a rack or data centre name that is set on the stack itself applies only to a cluster with a single data centre",
             "statefulstack");
     private static final Rule RACK_DUPLICATE =
-            Rule.fatal("cassandra-rack-duplicate", "two StatefulSets cannot have one name", "statefulstack");
+            Rule.fatal("cassandra-rack-duplicate", "two StatefulSets cannot have the same name", "statefulstack");
     private static final Rule REPLICAS = Rule.fatal(
             "replicas-out-of-range",
-            "a data centre has at least one pod, and thousands are most likely a typing error",
+            "a data centre needs at least one pod, and thousands are most likely a typo",
             "statefulstack");
     private static final Rule EMPTY_RACK = Rule.fatal(
             "cassandra-fewer-pods-than-racks",
@@ -37,28 +38,28 @@ final class TopologyChecks extends ChecksBase {
             "k8ssandra/cass-operator pkg/reconciliation");
     private static final Rule UNEVEN = Rule.warning(
             "cassandra-racks-uneven",
-            "each rack holds all data, so the pods of a smaller rack hold more",
+            "each rack holds a full copy of the data, so the pods of a smaller rack hold more",
             "k8ssandra/cass-operator pkg/reconciliation");
     private static final Rule ROLL_TOGETHER = Rule.info(
             "cassandra-racks-roll-together",
             "each rack is a StatefulSet, and all of them restart their pods at the same time: if nodes of two racks"
-                    + " are down at the same time, no quorum of three replicas is left",
+                    + " are down at the same time, QUORUM requests fail at replication factor 3",
             "statefulstack");
     static final Rule NEW_SEED = Rule.error(
             "cassandra-new-pod-is-seed",
-            "a new pod that is in the list of seeds does not stream data when it joins, so reads silently miss rows",
+            "a new pod that is a seed node does not stream data when it joins, so reads silently miss rows",
             "apache/cassandra service/StorageService.java; kubernetes/examples issue 175");
     private static final Rule FOUNDING = Rule.fatal(
             "cassandra-founding-replicas-out-of-range", "a cluster starts with at least one pod", "statefulstack");
     private static final Rule NO_SEED = Rule.fatal(
             "cassandra-seeds-missing",
-            "without a seed, every pod bootstraps a cluster of its own",
+            "without a seed node, every pod bootstraps a separate cluster",
             CassandraChecks.ENTRYPOINT);
     private static final Rule SINGLE =
-            Rule.info("cassandra-single-node", "nothing is replicated, and each restart is an outage", "statefulstack");
+            Rule.info("cassandra-single-node", "nothing is replicated, and every restart causes downtime", "statefulstack");
     private static final Rule TWO = Rule.warning(
             "cassandra-two-nodes",
-            "a quorum of two replicas needs both, so a restart of either stops reads and writes at the level QUORUM",
+            "a quorum of two replicas needs both, so restarting either stops reads and writes at consistency level QUORUM",
             "statefulstack");
     private static final Rule EXTERNAL_SEED = Rule.fatal(
             "cassandra-external-seed-illegal",
@@ -66,7 +67,7 @@ final class TopologyChecks extends ChecksBase {
                     + " resolves to other addresses, and a bare host name resolves only on its own host",
             "apache/cassandra locator/SimpleSeedProvider.java");
 
-    /** With fewer nodes, a restart stops reads and writes at the level QUORUM. */
+    /** With fewer nodes, a restart stops reads and writes at consistency level QUORUM. */
     private static final int QUORUM = 3;
 
     TopologyChecks(Settings settings, Report report) {
@@ -93,8 +94,8 @@ final class TopologyChecks extends ChecksBase {
                 add(
                         ReleaseChecks.OTHER_PODS,
                         about,
-                        "the pods of racks and data centres have other names than those of a release",
-                        "take the release over without them; add a data centre with racks later, and stream the data there");
+                        "racks and data centres change the pod names, which must match those of the release",
+                        "take over the release without them; later, add a data centre with racks and stream the data to it");
                 return;
             }
             names(center, about);
@@ -105,7 +106,7 @@ final class TopologyChecks extends ChecksBase {
         }
     }
 
-    /** Numbers that hold for data centres without one of their own, where there are none. */
+    /** Reports stack-level replica counts that every data centre overrides. */
     private void unread() {
         boolean replicas = true;
         boolean founding = true;
@@ -115,10 +116,10 @@ final class TopologyChecks extends ChecksBase {
         }
         String why = "each data centre sets its own value";
         if (replicas) {
-            unread(settings.saidReplicas(), why, "leave the call out");
+            unread(settings.saidReplicas(), why, "remove the call");
         }
         if (founding) {
-            unread(settings.options().explicit(CassandraOptions.FOUNDING_REPLICAS), why, "leave the call out");
+            unread(settings.options().explicit(CassandraOptions.FOUNDING_REPLICAS), why, "remove the call");
         }
     }
 
@@ -128,7 +129,7 @@ final class TopologyChecks extends ChecksBase {
                     MIXED,
                     setting,
                     "the stack also declares data centres with .dataCenter(...)",
-                    "describe it as one of them: .dataCenter(\"dc1\", dc -> dc.racks(\"r1\", \"r2\", \"r3\"))");
+                    "declare it the same way: .dataCenter(\"dc1\", dc -> dc.racks(\"r1\", \"r2\", \"r3\"))");
         }
     }
 
@@ -153,14 +154,14 @@ final class TopologyChecks extends ChecksBase {
                         RACK_DUPLICATE,
                         about,
                         center.name() + " has the rack '" + rack + "' twice",
-                        "rename one of them, or leave it out");
+                        "rename or remove one of them");
             }
             if (zone != null && (zone.isEmpty() || !Names.isLabelValue(zone))) {
                 add(
                         ZONE,
                         about,
                         "'" + zone + "' is not a valid zone",
-                        "use what your nodes have in the label topology.kubernetes.io/zone");
+                        "use a value of your Kubernetes nodes' label topology.kubernetes.io/zone");
             }
             if (center.declared() && set.length() > Names.STATEFUL_SET) {
                 add(
@@ -186,7 +187,7 @@ final class TopologyChecks extends ChecksBase {
     private boolean pods(Layout.Center center, @Nullable Setting<?> about) {
         int pods = center.pods();
         if (pods < 1 || pods > Identity.MOST_REPLICAS) {
-            // The stack's own number is checked for every system.
+            // The general checks already report the stack's own replicas.
             if (pods != settings.replicas()) {
                 add(
                         REPLICAS,
@@ -200,7 +201,7 @@ final class TopologyChecks extends ChecksBase {
             add(
                     EMPTY_RACK,
                     about,
-                    center.name() + " has " + pods + " pods for "
+                    center.name() + " has " + Counts.of(pods, "pod") + " for "
                             + center.parts().size() + " racks",
                     "use .replicas(" + enough(center) + "), or fewer racks");
             return false;
@@ -211,13 +212,13 @@ final class TopologyChecks extends ChecksBase {
                     about,
                     "one node in " + center.name(),
                     "use .replicas(" + enough(center)
-                            + ") for anything but development; scaling up later, call .initialReplicas(1) too");
+                            + ") for anything but development; if you scale up later, also call .initialReplicas(1)");
         } else if (pods == 2) {
             add(
                     TWO,
                     about,
                     "two nodes in " + center.name(),
-                    "use .replicas(" + enough(center) + "); when this cluster runs already, with .initialReplicas(2)");
+                    "use .replicas(" + enough(center) + "); if this cluster is already running, with .initialReplicas(2)");
         }
         return true;
     }
@@ -234,22 +235,22 @@ final class TopologyChecks extends ChecksBase {
             add(
                     UNEVEN,
                     about,
-                    center.name() + " shares " + pods + " pods out over " + racks + " racks: " + each,
+                    center.name() + " distributes " + pods + " pods over " + racks + " racks: " + each,
                     "use " + (fewer < enough(center) ? "" : ".replicas(" + fewer + ") or ") + ".replicas("
                             + (fewer + racks)
-                            + "); on the way from one to the other, .allow(\"cassandra-racks-uneven\", \"growing\")");
+                            + "); while you scale between them, .allow(\"cassandra-racks-uneven\", \"growing\")");
         }
         if (racks > 1 && !CassandraPlanner.isInWaves(settings)) {
             add(
                     ROLL_TOGETHER,
                     about,
                     center.name() + " has " + racks + " StatefulSets",
-                    "call .syncWaves() if Argo CD applies the manifests; else apply a change of pods rack by rack:"
-                            + " manifests().files() has a file for each set");
+                    "call .syncWaves() if Argo CD applies the manifests; otherwise apply pod changes rack by rack:"
+                            + " manifests().files() has a file for each StatefulSet");
         }
     }
 
-    /** The least number of pods that keeps a quorum when one restarts, with as many in each rack. */
+    /** The smallest number of pods that fills the racks evenly and keeps a quorum during a restart. */
     private static int enough(Layout.Center center) {
         int racks = center.parts().size();
         return (QUORUM + racks - 1) / racks * racks;
@@ -268,8 +269,8 @@ final class TopologyChecks extends ChecksBase {
             add(
                     NO_SEED,
                     about,
-                    "every rack of " + center.name() + " is a later one, so it has no seed",
-                    "declare the racks that were there first with .rack(name)");
+                    "every rack of " + center.name() + " is a .laterRack(...), so it has no seed",
+                    "declare the initial racks with .rack(name)");
             return;
         }
         if (center.founders() < 1 || center.founders() > Identity.MOST_REPLICAS) {
@@ -277,7 +278,7 @@ final class TopologyChecks extends ChecksBase {
                     FOUNDING,
                     about,
                     center.name() + " was bootstrapped with " + center.founders() + " pods",
-                    "use the number of pods that it was first applied with");
+                    "use the number of pods at the first apply");
             return;
         }
         for (Layout.Part part : center.parts()) {
@@ -285,16 +286,16 @@ final class TopologyChecks extends ChecksBase {
                 add(
                         NEW_SEED,
                         about,
-                        part.identity().group() + " was bootstrapped with " + part.founders() + " pods and has "
+                        part.identity().group() + " was bootstrapped with " + Counts.of(part.founders(), "pod") + " and has "
                                 + part.identity().replicas(),
-                        "when the pods that leave are decommissioned, call .initialReplicas(" + stillThere(center)
-                                + "), which leaves the list of seeds as it is now");
+                        "after you have decommissioned the removed pods, call .initialReplicas(" + stillThere(center)
+                                + "), which keeps the current seed list");
                 return;
             }
         }
     }
 
-    /** The largest number of founders of which all are still there. */
+    /** The largest value of {@code initialReplicas} for which all initial pods still exist. */
     private static int stillThere(Layout.Center center) {
         int racks = 0;
         int least = Integer.MAX_VALUE;
@@ -320,14 +321,14 @@ final class TopologyChecks extends ChecksBase {
                         EXTERNAL_SEED,
                         setting,
                         "'" + seed + "' is neither a full host name nor an address",
-                        "write a node's full name, such as"
+                        "use a node's fully qualified name, such as"
                                 + " cassandra-0.cassandra-headless.production.svc.cluster.local");
             } else if (parsed.isService()) {
                 add(
                         EXTERNAL_SEED,
                         setting,
                         "'" + seed + "' is the name of a Service",
-                        "name pods: <pod>.<headless Service>.<namespace>.svc.<domain>");
+                        "list pods: <pod>.<headless Service>.<namespace>.svc.<domain>");
             }
         }
     }

@@ -1,4 +1,4 @@
-/** Everything about Apache Cassandra. */
+/** The Apache Cassandra stack, with its manifest checks, change plans and diagnostics. */
 @NullMarked
 package dev.statefulstack.cassandra;
 

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks that run the image's tool for dynamic settings, over the listener between brokers: it asks for no user. */
+/** Builds Jobs that run {@code kafka-configs} through the inter-broker listener, so they need no client credentials. */
 record AdminTool(Settings settings, KafkaImage image, NodeGroup brokers) {
     /**
-     * The task whose script is called like it.
+     * The task that runs the script template {@code kafka/<purpose>.sh}.
      *
-     * @param env beside what the tool itself needs
+     * @param env variables in addition to those that the tool needs
      */
     Task task(String purpose, List<String> arguments, List<Env> env, @Nullable String schedule) {
         Listener internal = internal(brokers);
@@ -26,7 +26,7 @@ record AdminTool(Settings settings, KafkaImage image, NodeGroup brokers) {
                 .fill("tool", image.contract().configs());
         List<Env> all = new ArrayList<>();
         all.add(Env.of("CLIENT_CONFIG", clientConfig(internal)));
-        // The tool would make a directory beside the program.
+        // By default the tool creates a log directory in the read-only installation.
         all.add(Env.of("LOG_DIR", "/tmp"));
         all.addAll(env);
         Container container = new Container(

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What one broker tells its clients to call, with the values that Kubernetes puts in, as far as the manifests show them. */
+/** One broker's advertised address, with variable references expanded as far as the manifests allow. */
 record AdvertisedAddress(String host, String port) {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^)]+)\\)");
 
-    /** Stands for the address of a node, which nobody knows before. */
+    /** A placeholder for the Kubernetes node's IP address, which is unknown before scheduling. */
     private static final String NODE = "192.0.2.1";
 
     static AdvertisedAddress of(Server server, ListenerAddress listener, int ordinal) {
@@ -44,8 +44,8 @@ record AdvertisedAddress(String host, String port) {
     }
 
     /**
-     * Whether only clients outside of the cluster need the address. Inside, a pod has a name without a domain, too:
-     * {@code kafka-0.kafka-headless}.
+     * Whether the address is for clients outside the Kubernetes cluster. A short DNS name such as
+     * {@code kafka-0.kafka-headless} is internal.
      */
     boolean isOutside(Server server, List<ServiceDocument> services) {
         boolean known = host.indexOf('.') > 0 && !port.contains("$") && !host.matches("\\$[({][^)}]*[)}]");

@@ -9,14 +9,14 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What the nodes of Bitnami's chart have otherwise than those of this project, and keep when a stack takes them over.
- * Source: the templates of bitnami/charts, kafka 26 to 32; moved with real servers.
+ * The defaults of Bitnami's chart that differ from ours, and that a stack keeps when it takes over a release.
+ * Source: the templates of bitnami/charts, kafka 26 to 32; the migration was tested with real servers.
  */
 final class BitnamiChart {
-    /** The folder of the volume with the data. */
+    /** The data directory within the volume. */
     static final String DATA_FOLDER = "data";
 
-    /** Clients may use any of them: the chart writes its users into the cluster for each. */
+    /** Clients may use either mechanism: the chart creates SCRAM credentials for both. */
     static final List<String> SCRAM_MECHANISMS = List.of("SCRAM-SHA-256", "SCRAM-SHA-512");
 
     private static final int INTERNAL_PORT = 9094;
@@ -24,7 +24,7 @@ final class BitnamiChart {
 
     private BitnamiChart() {}
 
-    /** The chart's defaults, where the user says nothing. */
+    /** Applies the chart's defaults to the options that the user did not set. */
     static Options defaults(Options options) {
         String passwords = options.stack() + "-user-passwords";
         return options.withDefault(KafkaOptions.INTERNAL_PORT, INTERNAL_PORT)
@@ -38,7 +38,7 @@ final class BitnamiChart {
                         new KafkaOptions.Plain(passwords, Collections.singletonMap("user1", "client-passwords")));
     }
 
-    /** Brokers that are no controllers have ids from 100 on, in pods from 0 on. */
+    /** Broker-only nodes have node ids from 100, but pod ordinals from 0. */
     static Identity identity(String stack, boolean controllers, int count) {
         String group = stack + "-" + (controllers ? KafkaPlanner.CONTROLLER : KafkaPlanner.BROKER);
         Role role = Role.component(controllers ? "controller-eligible" : KafkaPlanner.BROKER)

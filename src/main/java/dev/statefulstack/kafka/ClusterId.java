@@ -6,17 +6,17 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * Cluster ids: 16 bytes in URL-safe Base64, 22 characters. Kafka takes others too, but a node started with another id
- * on the same disk stops for ever, so ids are fixed and strict here.
+ * Cluster ids: 16 bytes in URL-safe Base64, 22 characters. Kafka accepts other formats too, but a node never starts
+ * with an id that differs from the one on its disk, so ids are stable and strictly validated here.
  */
 final class ClusterId {
-    /** What a Secret with an id holds. */
-    static final String HOLDS = "the cluster id, as kafka-storage.sh random-uuid prints one";
+    /** Describes the Secret's value in the list of requirements. */
+    static final String HOLDS = "the cluster id, as printed by kafka-storage.sh random-uuid";
 
     private static final int BYTES = 16;
     private static final int CHARACTERS = 22;
 
-    /** The id that {@code apache/kafka} gives to every cluster that has none. */
+    /** The default id of the image {@code apache/kafka}. */
     static final String PUBLIC = "5L6g3nShT-eMCtK--X86sw";
 
     private ClusterId() {}
@@ -25,7 +25,7 @@ final class ClusterId {
     static String derive(String namespace, String name) {
         String text = "kafka/" + namespace + "/" + name;
         String id = encode(text);
-        // Command line tools take a leading dash for an option.
+        // Command line tools parse a leading dash as an option.
         for (int n = 1; id.startsWith("-"); n++) {
             id = encode(text + "#" + n);
         }

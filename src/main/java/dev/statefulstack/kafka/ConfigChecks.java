@@ -12,39 +12,39 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with lines of {@code server.properties}, and with variables that become such lines. */
+/** Validates {@code server.properties} settings, whether set by {@code .config} or as environment variables. */
 final class ConfigChecks extends ChecksBase {
     private static final Rule COMPUTED = Rule.fatal(
             "kafka-config-computed",
-            "it must agree with names, ports and numbers elsewhere in the manifests",
+            "it must match names, ports and replica counts elsewhere in the manifests",
             "Kafka's own checks in kafka.server.KafkaConfig");
     private static final Rule DYNAMIC_QUORUM = Rule.fatal(
             "kafka-dynamic-quorum",
-            "the entrypoint of the images formats disks without the flags that a controller of a dynamic quorum"
-                    + " needs, and exits with an error, even on a formatted disk",
-            "kafka.docker.KafkaDockerWrapper and kafka-storage format, tried on 3.9, 4.0 and 4.4");
+            "the images' entrypoint formats storage without the flags that a dynamic KRaft quorum needs, and exits"
+                    + " with an error, even if the storage is already formatted",
+            "kafka.docker.KafkaDockerWrapper and kafka-storage format, tested on 3.9, 4.0 and 4.4");
     private static final Rule CONFIG_KEY = Rule.fatal(
             "kafka-config-key-illegal",
-            "keys reach the server as names of variables, which the image turns into lower case and splits at"
-                    + " underscores",
+            "settings reach the server as environment variables, whose names the image converts to lower case and"
+                    + " splits at underscores",
             "kafka.docker.KafkaDockerWrapper");
     private static final Rule CONFIG_VALUE = Rule.fatal(
             "kafka-config-value-illegal",
-            "the image writes one line key=value; an empty value stops the server for many keys",
-            "kafka.docker.KafkaDockerWrapper; Kafka 3.7 to 4.4, tried");
+            "the image writes each setting as one key=value line, and for many keys an empty value stops the server",
+            "kafka.docker.KafkaDockerWrapper; tested on Kafka 3.7 to 4.4");
     private static final Rule REFUSED = Rule.fatal(
             "kafka-variable-refused",
-            "the image stops before it starts the server",
+            "the image's entrypoint exits before it starts the server",
             "confluentinc/kafka-images kafka/include/etc/confluent/docker/configure");
     private static final Rule LISTENER_CONFIG = Rule.error(
             "kafka-listener-config-unread",
-            "the server ignores the setting silently, so the listener seems to be protected and is not",
+            "Kafka silently ignores the setting, so the listener looks secured but is not",
             "Apache Kafka documentation: listener.name.{listenerName}.{configName}; KIP-103");
 
     private static final Rule SUPER_USERS = Rule.error(
             "kafka-super-users-missing",
-            "the authorizer also refuses what the nodes ask of each other, so they never elect a leader",
-            "Kafka 4.4.0, tried");
+            "the authorizer also denies requests between Kafka nodes, so the controllers never elect a leader",
+            "tested on Kafka 4.4.0");
 
     private static final String AUTHORIZER = "authorizer.class.name";
 
@@ -90,7 +90,7 @@ final class ConfigChecks extends ChecksBase {
             add(
                     SUPER_USERS,
                     authorizer,
-                    "the nodes themselves have no permissions",
+                    "ACLs are enabled, but brokers and controllers are not super users",
                     "call .memberPasswords(secret), and"
                             + " .config(\"super.users\", \"User:inter_broker_user;User:controller_user\")");
         }
@@ -119,7 +119,7 @@ final class ConfigChecks extends ChecksBase {
             add(
                     CONFIG_KEY,
                     setting,
-                    "'" + line.key() + "' is not a key that a variable can carry",
+                    "the key '" + line.key() + "' cannot be expressed as an environment variable",
                     "use lower-case letters, digits, dots, dashes and underscores, such as log.retention.hours");
         } else if (image != null && image.contract().refused().contains(KafkaConfig.variable(line.key()))) {
             refused(setting, line.key());
@@ -139,7 +139,7 @@ final class ConfigChecks extends ChecksBase {
                     CONFIG_VALUE,
                     setting,
                     line.value().isBlank() ? "the value is empty" : "the value has more than one line",
-                    line.value().isBlank() ? "leave the call out to keep Kafka's default" : "write it on one line");
+                    line.value().isBlank() ? "remove the call to keep Kafka's default" : "write it on one line");
         }
     }
 
@@ -154,7 +154,7 @@ final class ConfigChecks extends ChecksBase {
                         written,
                         value,
                         isOfTls
-                                ? "leave it out: the keys of .tls(secret) have no password"
+                                ? "remove it: the private keys of .tls(secret) have no password"
                                 : KnownKeys.fromSecret(key)));
     }
 
@@ -163,7 +163,7 @@ final class ConfigChecks extends ChecksBase {
                 REFUSED,
                 setting,
                 name + " is no longer a setting",
-                "remove the call; listeners are computed from .clientPort(n) and the names");
+                "remove the call; listeners are computed from .clientPort(n) and the pods' DNS names");
     }
 
     private void singleLetters(Setting<?> setting, String key) {
@@ -172,12 +172,12 @@ final class ConfigChecks extends ChecksBase {
             add(
                     CONFIG_KEY,
                     setting,
-                    "'" + key + "' has a part of a single letter",
-                    "name listeners and the like with two letters at least");
+                    "'" + key + "' has a single-letter segment",
+                    "use at least two letters in each segment, such as a listener name");
         }
     }
 
-    /** What begins a quorum whose voters stand in the log, not in the settings. */
+    /** Whether the key enables a dynamic quorum, which stores its voters in the metadata log. */
     private static boolean isDynamicQuorum(String key) {
         return key.equals("controller.quorum.bootstrap.servers") || key.equals("controller.quorum.auto.join.enable");
     }
@@ -187,10 +187,10 @@ final class ConfigChecks extends ChecksBase {
                 DYNAMIC_QUORUM,
                 setting,
                 name + " is for a dynamic quorum",
-                "leave it out: the voters are computed, and the quorum is static");
+                "remove it: the stack uses a static KRaft quorum and computes its voters");
     }
 
-    /** What listeners have in their files already. */
+    /** Reports a key that the stack already sets for a listener. */
     private void ofListener(Setting<?> setting, String key, String name) {
         for (Listener listener : listeners) {
             if (listener.config().containsKey(key)) {
@@ -200,7 +200,7 @@ final class ConfigChecks extends ChecksBase {
         }
     }
 
-    /** What is said of a listener that is not there, or of protection that the listener does not have. */
+    /** Reports a setting for a listener that does not exist, or for TLS or SASL on a listener without it. */
     private void unreadByListener(Setting<?> setting, String key, String name) {
         if (!key.startsWith(Listener.CONFIG)) {
             return;
@@ -216,7 +216,7 @@ final class ConfigChecks extends ChecksBase {
                     add(
                             LISTENER_CONFIG,
                             setting,
-                            name + " has no effect: the listener " + listener.name() + " speaks " + listener.protocol(),
+                            name + " has no effect: the listener " + listener.name() + " uses " + listener.protocol(),
                             listener.protectedBy());
                 }
                 return;
@@ -226,8 +226,8 @@ final class ConfigChecks extends ChecksBase {
         add(
                 LISTENER_CONFIG,
                 setting,
-                name + " has no effect: there is no such listener; there are " + names,
-                "check the name");
+                name + " has no effect: there is no such listener; the listeners are " + names,
+                "check the listener name");
     }
 
     private void computed(Setting<?> setting, String name, @Nullable String instead) {

@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
 /**
- * A key of {@code server.properties} that is computed or looked at here, with the variable that carries it. The
- * variable's name is made once: made anew for each look, names were a tenth of what a run costs.
+ * A {@code server.properties} key that is computed or checked here, with its environment variable. The variable name
+ * is cached, because deriving it on each lookup took a tenth of the run time.
  */
 record ConfigKey(String name, String variable, String bitnamiVariable) {
     static final ConfigKey NODE_ID = of("node.id");
@@ -31,7 +31,6 @@ record ConfigKey(String name, String variable, String bitnamiVariable) {
     static final ConfigKey AUTO_CREATE = of("auto.create.topics.enable");
     static final ConfigKey REPLICA_SELECTOR = of("replica.selector.class");
 
-    /** A key of the user's. */
     static ConfigKey of(String name) {
         String variable = KafkaConfig.variable(name);
         return new ConfigKey(name, variable, "KAFKA_CFG_" + variable.substring(KafkaConfig.PREFIX.length()));

@@ -10,15 +10,15 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where nodes write, in the finished manifests. */
+/** Checks the log directories and writable mounts of Kafka pods in manifests. */
 final class DiskCheck implements Check {
     private static final Rule IS_MOUNT = Rule.error(
             "kafka-log-dirs-is-mount",
-            "a new ext4 volume contains the directory lost+found, which Kafka takes for a damaged topic, so it stops",
+            "a new ext4 volume contains the directory lost+found, which Kafka treats as an invalid partition, so it exits",
             "strimzi/strimzi-kafka-operator issue 1307");
     private static final Rule NOT_ON_VOLUME = Rule.error(
             "kafka-data-not-on-volume",
-            "the data is lost with the pod, and a voter that forgets its vote can undo committed changes",
+            "the data is lost with the pod, and a controller that loses its log and vote can undo committed metadata",
             "apache/kafka docker/jvm/Dockerfile; Apache Kafka documentation: log.dirs");
     private static final Rule NO_FSGROUP = Rule.warning(
             "kafka-no-fsgroup",
@@ -26,7 +26,7 @@ final class DiskCheck implements Check {
             "confluentinc/kafka-images issue 131");
     private static final Rule READ_ONLY = Rule.error(
             "kafka-scratch-read-only",
-            "the image writes its settings and logs there when it starts, so it exits",
+            "the image writes its configuration and logs there at startup, so the container exits",
             "confluentinc/kafka-images issues 127 and 197; apache/kafka docker/resources/common-scripts");
 
     @Override
@@ -47,7 +47,7 @@ final class DiskCheck implements Check {
         }
     }
 
-    /** Confluent's image did until 6.0, which holds Kafka 2.6. Source: confluentinc/kafka-images kafka/Dockerfile. */
+    /** Confluent's image ran as root before 6.0 (Kafka 2.6). Source: confluentinc/kafka-images kafka/Dockerfile. */
     private static boolean runsAsRoot(@Nullable KafkaImage image) {
         Version version = image == null || !image.contract().equals(ImageContract.CONFLUENT) ? null : image.kafka();
         return version != null && !version.isAtLeast(Version.of(2, 6, 0));
@@ -60,7 +60,7 @@ final class DiskCheck implements Check {
             directories = List.of("/var/lib/kafka/data");
         }
         if (directories.isEmpty()) {
-            add(server, NOT_ON_VOLUME, "log.dirs is not set, and then Kafka writes to /tmp/kafka-logs");
+            add(server, NOT_ON_VOLUME, "log.dirs is not set, so Kafka writes to /tmp/kafka-logs");
         }
         for (String directory : directories) {
             MapNode mount = mountOf(server, directory);
@@ -70,13 +70,13 @@ final class DiskCheck implements Check {
                         NOT_ON_VOLUME,
                         directory
                                 + (mount == null
-                                        ? " is below no mount"
+                                        ? " is not on a mounted volume"
                                         : " is on the volume '" + Nodes.text(mount, "name")
-                                                + "', which no claim keeps"));
+                                                + "', which is not persistent"));
             } else if (mount.get("subPath") == null
                     && mount.get("subPathExpr") == null
                     && withSlash(directory).equals(withSlash(Nodes.text(mount, "mountPath")))) {
-                add(server, IS_MOUNT, directory + " is the mount of '" + Nodes.text(mount, "name") + "' itself");
+                add(server, IS_MOUNT, directory + " is the mount point of the volume '" + Nodes.text(mount, "name") + "'");
             }
         }
     }
@@ -86,7 +86,7 @@ final class DiskCheck implements Check {
                 rule,
                 ConfigKey.LOG_DIRS,
                 what,
-                "set " + ConfigKey.LOG_DIRS.variable() + " to a directory below the mount of a claim, such as "
+                "set " + ConfigKey.LOG_DIRS.variable() + " to a subdirectory of a PVC's mount point, such as "
                         + ImageContract.LOG_DIRS);
     }
 
@@ -107,7 +107,7 @@ final class DiskCheck implements Check {
         }
     }
 
-    /** The innermost mount that holds the path; null where there is none. */
+    /** The innermost mount that contains the path, or null. */
     private static @Nullable MapNode mountOf(Server server, String path) {
         MapNode innermost = null;
         int longest = 0;
@@ -127,7 +127,7 @@ final class DiskCheck implements Check {
                 return true;
             }
         }
-        // Whoever mounts anything else that is no scratch knows what keeps it.
+        // Assume that any volume other than an emptyDir was chosen to be persistent.
         MapNode volume = Nodes.named(server.set().volumes(), name);
         return volume != null && volume.get("emptyDir") == null;
     }

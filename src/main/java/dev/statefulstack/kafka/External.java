@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses outside of the cluster, as brokers advertise them, as Services have them and as clients begin with them.
- * All come from here: an advertised port or name that no Service has is the usual failure.
+ * The external addresses: advertised listeners, Service ports and the bootstrap address. All are computed here, because
+ * the usual failure is an advertised host or port that no Service serves.
  */
 final class External {
     /** The name of the listener's port. */
@@ -25,10 +25,10 @@ final class External {
 
     static final String LISTENER = "EXTERNAL";
 
-    /** What stands in the place of an id for all brokers. */
+    /** Replaces the node id in the names of the bootstrap Service and host. */
     static final String ALL = "bootstrap";
 
-    /** What Kubernetes replaces by a broker's id. */
+    /** The variable reference that Kubernetes expands to the broker's node id. */
     static final String OWN_ID = "$(KAFKA_NODE_ID)";
 
     private final Settings settings;
@@ -41,28 +41,28 @@ final class External {
         this.port = settings.options().get(KafkaOptions.EXTERNAL_PORT);
     }
 
-    /** Null where there is no way in from outside. */
+    /** Null if the stack has no external access. */
     static @Nullable External of(Settings settings) {
         ExternalAccess access = settings.options().find(KafkaOptions.EXTERNAL);
         return access == null ? null : new External(settings, access);
     }
 
-    /** What each broker advertises. Kubernetes puts id and name in, so the same text serves all of them. */
+    /** The advertised listener. Kubernetes expands the node id and pod name, so one string serves all brokers. */
     String advertised(Identity brokers) {
         Member self = new Member(OWN_ID, "$(" + Env.OWN_NAME + ")", "");
         Integer first = access.firstPort();
-        // Digits before the id: no sum could stand here.
+        // Kubernetes cannot add numbers, so the port is a prefix followed by the node id.
         String ownPort = first == null ? Integer.toString(port) : prefix(first, brokers.firstOrdinal()) + OWN_ID;
         return LISTENER + "://" + host(access, self) + ":" + ownPort;
     }
 
-    /** Where clients outside begin. */
+    /** The bootstrap address for external clients. */
     String bootstrap() {
         Integer first = access.firstPort();
         return host(access, all(settings.name())) + ":" + (first == null ? port : first - 1);
     }
 
-    /** What certificates need: a wildcard where it stands for what differs, else every name. */
+    /** The DNS names for the certificate: a wildcard if only the first label differs, otherwise every name. */
     List<String> certificateNames(List<Identity> brokers) {
         String host = access.host();
         int dot = host.indexOf('.');
@@ -77,7 +77,7 @@ final class External {
         return List.copyOf(names);
     }
 
-    /** One for all brokers, and one for each. */
+    /** The bootstrap Service, and one Service per broker. */
     List<ServicePlan> accesses(List<Identity> brokers) {
         List<ServicePlan> accesses = new ArrayList<>();
         Integer first = access.firstPort();
@@ -105,27 +105,27 @@ final class External {
                 new ServicePlan.Outside(pod, nodePort, access.keepsClientAddress(), annotations));
     }
 
-    /** Open to everybody, like the port for clients inside. */
+    /** A client port, so the NetworkPolicy treats it like the internal one. */
     static Port port(int number) {
         return new Port(PORT, number, Port.Role.CLIENT, "tcp");
     }
 
-    /** How the Service of a broker, or of all, is called. */
+    /** The name of a per-broker Service, or of the bootstrap Service. */
     static String service(String stack, String id) {
         return stack + "-" + PORT + "-" + id;
     }
 
-    /** What stands for all brokers wherever a broker's id or name would stand. */
+    /** A pseudo member that fills {@code {id}} and {@code {name}} for the bootstrap address. */
     static Member all(String stack) {
         return new Member(ALL, stack + "-" + ALL, "");
     }
 
-    /** The name of a broker outside. */
+    /** A broker's external host name. */
     static String host(ExternalAccess access, Member member) {
         return access.firstPort() == null ? PeerExpression.of(access.host()).forOne(member, List.of()) : access.host();
     }
 
-    /** The digits of a port before an id that it ends in. */
+    /** The port's digits without the trailing node id. */
     private static String prefix(int port, int id) {
         String text = Integer.toString(port);
         return text.substring(0, text.length() - Integer.toString(id).length());

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients outside of the Kubernetes cluster reach brokers. They connect to each broker by itself, so each gets an
- * address and a Service of its own; one more Service stands for all, where clients begin.
+ * How clients outside the Kubernetes cluster reach the brokers. Kafka clients connect to each broker directly, so each
+ * broker gets its own Service and advertised address. An additional Service is the bootstrap address.
  *
  * <pre>
  * {@code .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
@@ -37,22 +37,23 @@ public final class ExternalAccess {
     }
 
     /**
-     * A load balancer for each broker and one for all.
+     * Exposes the brokers through Services of type LoadBalancer: one per broker, and one for bootstrapping.
      *
-     * @param hosts the brokers' names, of which <code>{id}</code> (the node id) or <code>{name}</code> (the pod's name)
-     *     is a part. With the word {@code bootstrap} in the id's place it is the name for all:
-     *     {@code kafka-bootstrap.example.com}. Their DNS records are not made here; see {@link #annotation}.
+     * @param hosts a pattern for the advertised host names, with <code>{id}</code> (the node id) or <code>{name}</code>
+     *     (the pod name). The bootstrap host has {@code bootstrap} in place of the id:
+     *     {@code kafka-bootstrap.example.com}. The stack creates no DNS records; see {@link #annotation}.
      */
     public static ExternalAccess loadBalancers(String hosts) {
         return new ExternalAccess(textOf(hosts), null, false, new TreeMap<>(), "loadBalancers(" + quote(hosts) + ")");
     }
 
     /**
-     * A port of every node for each broker, and one for all.
+     * Exposes the brokers through Services of type NodePort: one per broker, and one for bootstrapping.
      *
-     * @param host a name for the nodes
-     * @param firstPort the first broker's port, which ends in that broker's id; the others follow, and the port before
-     *     it is for all: 31090 to 31092 and 31089 for ids 0 to 2, 31100 to 31102 and 31099 for ids 100 to 102
+     * @param host a host name that resolves to the Kubernetes nodes
+     * @param firstPort the first broker's node port, which must end in its node id. The other brokers get the next ports,
+     *     and the bootstrap Service the previous one: 31090 to 31092 and 31089 for ids 0 to 2, 31100 to 31102 and 31099
+     *     for ids 100 to 102
      */
     public static ExternalAccess nodePorts(String host, int firstPort) {
         return new ExternalAccess(
@@ -60,11 +61,11 @@ public final class ExternalAccess {
     }
 
     /**
-     * Adds an annotation to each of the Services, or replaces an earlier value.
+     * Adds an annotation to each external Service, or replaces an earlier value.
      *
      * @param key such as {@code external-dns.alpha.kubernetes.io/hostname}
-     * @param text in which <code>{host}</code> is the Service's name outside, <code>{id}</code> the node id and
-     *     <code>{name}</code> the pod's name; <code>{{</code> and <code>}}</code> are braces
+     * @param text the value, in which <code>{host}</code> is the Service's external host name, <code>{id}</code> the node
+     *     id and <code>{name}</code> the pod name; <code>{{</code> and <code>}}</code> are literal braces
      */
     public ExternalAccess annotation(String key, String text) {
         Map<String, String> more = new TreeMap<>(annotations);
@@ -78,14 +79,14 @@ public final class ExternalAccess {
     }
 
     /**
-     * Lets brokers see the address of the client, and saves a hop between nodes: {@code externalTrafficPolicy: Local}.
-     * Then only nodes that run the broker accept its traffic, which load balancers detect.
+     * Sets {@code externalTrafficPolicy: Local}, which preserves the client's source IP and saves a network hop. Only the
+     * Kubernetes node that runs a broker then accepts its traffic; load balancers detect this with health checks.
      */
     public ExternalAccess keepClientAddress() {
         return new ExternalAccess(host, firstPort, true, annotations, typed + ".keepClientAddress()");
     }
 
-    /** Empty for null, which the checks find: mistakes are told all at once, not at the first call. */
+    /** Maps null to an empty string, so that validation reports it together with all other mistakes. */
     static String textOf(@Nullable String text) {
         return text == null ? "" : text;
     }
@@ -94,12 +95,12 @@ public final class ExternalAccess {
         return text == null ? "null" : "\"" + text + "\"";
     }
 
-    /** The name outside, with marks where it differs by broker. */
+    /** The external host name, which may contain placeholders. */
     String host() {
         return host;
     }
 
-    /** The first broker's port of nodes; null for load balancers. */
+    /** The first broker's node port; null for load balancers. */
     @Nullable
     Integer firstPort() {
         return firstPort;
@@ -113,7 +114,7 @@ public final class ExternalAccess {
         return annotations;
     }
 
-    /** As it was typed. */
+    /** The Java expression that built this object, for findings. */
     @Override
     public String toString() {
         return "ExternalAccess." + typed;

@@ -17,41 +17,41 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what keeps clients outside from reaching each broker. */
+/** Validates the options for external access. */
 final class ExternalChecks extends ChecksBase {
     private static final Rule HOST = Rule.fatal(
             "kafka-external-host-illegal",
-            "clients look up the name that a broker advertises, and have to reach that broker and no other",
+            "clients resolve the host name that a broker advertises, and must reach exactly that broker",
             "Apache Kafka documentation: advertised.listeners");
     private static final Rule ORDINAL = Rule.fatal(
             "kafka-external-without-ordinal",
-            "Kubernetes replaces only variables of the container; variables that a script sets come too late",
+            "Kubernetes expands only the container's environment variables, not those that a script sets later",
             "kubernetes/enhancements KEP-4017; kubernetes/kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables");
     private static final Rule DIGITS = Rule.fatal(
             "kafka-external-port-digits",
-            "the advertised port is a text that ends in the broker's id, because Kubernetes can insert variables"
+            "the advertised port is a prefix followed by the broker's node id, because Kubernetes can expand variables"
                     + " but cannot add numbers",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go");
     private static final Rule NODE_PORTS = Rule.warning(
             "kafka-external-port-unusual",
-            "the API server refuses node ports outside of its range",
+            "the API server rejects node ports outside its configured range",
             "kube-apiserver --service-node-port-range, by default 30000-32767");
     private static final Rule LOCAL = Rule.error(
             "kafka-external-local-node-ports",
-            "nodes that do not run the broker drop its traffic, and the host name stands for all nodes",
+            "Kubernetes nodes that do not run the broker drop its traffic, and the host name resolves to all nodes",
             "Kubernetes documentation: externalTrafficPolicy");
     private static final Rule ANNOTATION = Rule.fatal(
             "kafka-external-annotation-illegal",
-            "the API server refuses other keys, and an unknown placeholder has no value",
+            "the API server rejects invalid annotation keys, and an unknown placeholder has no value",
             "apimachinery pkg/util/validation/validation.go");
     private static final Rule PLAINTEXT = Rule.warning(
             "kafka-external-plaintext",
-            "without a login, anyone who can reach the address can read and write every topic; without encryption, anyone on"
-                    + " the network path can read along",
+            "without authentication, anyone who can reach the address can read and write every topic; without TLS, anyone"
+                    + " on the network path can read the traffic",
             "Apache Kafka documentation: Security");
 
     static final Rule MISSING = Rule.fatal(
-            "kafka-external-missing", "clients outside of the cluster have no address to connect to", "statefulstack");
+            "kafka-external-missing", "clients outside the Kubernetes cluster have no address to connect to", "statefulstack");
 
     private static final int LOWEST_NODE_PORT = 30000;
     private static final int HIGHEST_NODE_PORT = 32767;
@@ -110,8 +110,8 @@ final class ExternalChecks extends ChecksBase {
                         + (encrypts || asks
                                 ? encrypts ? "does not authenticate clients" : "does not encrypt"
                                 : "neither encrypts nor authenticates"),
-                "protect clients by .clientTls(secret) with .clientCertificates() or .scram(secret, users...), or let"
-                        + " firewalls admit the clients only, then .allow(\"kafka-external-plaintext\", reason)");
+                "use .clientTls(secret) with .clientCertificates() or .scram(secret, users...); or restrict access with"
+                        + " a firewall, and call .allow(\"kafka-external-plaintext\", reason)");
     }
 
     private void name() {
@@ -128,11 +128,11 @@ final class ExternalChecks extends ChecksBase {
         for (Map.Entry<String, String> entry : access.annotations().entrySet()) {
             String problem = PeerExpression.of(entry.getValue()).problem(List.of(), true);
             if (entry.getKey().isEmpty()) {
-                add(ANNOTATION, "an annotation lacks its key or its text", "write both, or leave the call out");
+                add(ANNOTATION, "an annotation has no key or no value", "set both, or remove the call");
             } else if (!Names.isAnnotationKey(entry.getKey())) {
-                add(ANNOTATION, "'" + entry.getKey() + "' is not a valid key", "write one such as example.com/team");
+                add(ANNOTATION, "'" + entry.getKey() + "' is not a valid key", "use a key such as example.com/team");
             } else if (!Names.isUnicode(entry.getValue())) {
-                add(ANNOTATION, "a text holds half of a surrogate pair", "remove the broken character");
+                add(ANNOTATION, "an annotation value contains half of a surrogate pair", "remove the broken character");
             } else if (problem != null) {
                 add(ANNOTATION, problem, "use {host}, {id} and {name}, and {{ for a brace");
             }
@@ -143,7 +143,7 @@ final class ExternalChecks extends ChecksBase {
         String hosts = access.host();
         boolean byId = hosts.contains("{id}");
         String problem = PeerExpression.of(hosts).problem(List.of(), true);
-        String fix = "write one such as \"kafka-{id}.example.com\"";
+        String fix = "use a pattern such as \"kafka-{id}.example.com\"";
         if (problem != null) {
             add(HOST, problem, fix);
         } else if (!byId && !hosts.contains("{name}")) {
@@ -153,7 +153,7 @@ final class ExternalChecks extends ChecksBase {
                 || !isHost(External.host(access, last()))) {
             add(HOST, "'" + hosts + "' does not result in valid host names", fix);
         } else if (byId) {
-            ordinal("write {name} for {id}");
+            ordinal("use {name} instead of {id}");
         }
     }
 
@@ -161,23 +161,23 @@ final class ExternalChecks extends ChecksBase {
         if (!isHost(access.host())) {
             add(
                     HOST,
-                    "'" + access.host() + "' is not a valid name of a host",
-                    "write the one name of all nodes, such as \"kafka.example.com\"");
+                    "'" + access.host() + "' is not a valid host name",
+                    "use one host name that resolves to the Kubernetes nodes, such as \"kafka.example.com\"");
         }
         ordinal("use ExternalAccess.loadBalancers(\"{name}.example.com\")");
         if (access.keepsClientAddress()) {
             add(
                     LOCAL,
-                    "each broker runs on one of the nodes that " + access.host() + " stands for",
-                    "leave .keepClientAddress() out, or use load balancers");
+                    "each broker runs on only one of the Kubernetes nodes behind " + access.host(),
+                    "remove .keepClientAddress(), or use load balancers");
         }
-        // Counts without sense are other findings.
+        // Other checks report invalid counts.
         if (firstId >= 0 && count > 0) {
             ports(first);
         }
     }
 
-    /** The broker with the highest id, which is the longest. */
+    /** The broker with the highest id, and so the longest host name. */
     private Member last() {
         long id = (long) firstId + count - 1;
         return new Member(Long.toString(id), settings.name() + (dedicated ? "-broker-" : "-") + id, "");
@@ -195,7 +195,7 @@ final class ExternalChecks extends ChecksBase {
         } else if (!dedicated && settings.options().setting(KafkaOptions.MORE_BROKERS) != null) {
             add(
                     DIGITS,
-                    "the ids of more brokers start at " + KafkaPlanner.FIRST_BROKER
+                    "the node ids of .moreBrokers(n) start at " + KafkaPlanner.FIRST_BROKER
                             + ", so the ports of all brokers would differ in length",
                     "use load balancers");
         } else if (Long.toString(lastId).length() != digits.length()) {
@@ -217,20 +217,20 @@ final class ExternalChecks extends ChecksBase {
                     NODE_PORTS,
                     "the ports are " + (first - 1) + " to " + last,
                     "use ports from " + LOWEST_NODE_PORT + " to " + HIGHEST_NODE_PORT
-                            + ", or .allow(\"kafka-external-port-unusual\", reason) where the range is another");
+                            + ", or .allow(\"kafka-external-port-unusual\", reason) if your cluster has a different range");
         }
     }
 
-    /** What to do, with a port near to the one that was typed where there is one. */
+    /** The fix, which suggests a nearby valid port if there is one. */
     private static String ending(int port, String digits) {
         String typed = Integer.toString(port);
         int kept = typed.length() - digits.length();
         return kept < 1
-                ? "use load balancers: no port ends in so many digits"
+                ? "use load balancers: the node id has too many digits for a port"
                 : "use a first port that does, such as " + typed.substring(0, kept) + digits;
     }
 
-    /** Names of objects may have longer parts than names in DNS. */
+    /** Kubernetes allows longer labels in a subdomain name than DNS does. */
     private static boolean isHost(String text) {
         for (String label : text.split("\\.", -1)) {
             if (label.length() > Names.LABEL) {
@@ -249,9 +249,9 @@ final class ExternalChecks extends ChecksBase {
         if (version != null && !version.isAtLeast(KubernetesVersion.POD_INDEX_LABEL)) {
             add(
                     ORDINAL,
-                    "Kubernetes " + version + " gives pods no variable with their ordinal",
+                    "Kubernetes " + version + " cannot expose a pod's ordinal as an environment variable",
                     "call .kubernetesVersion(\"" + KubernetesVersion.POD_INDEX_LABEL
-                            + "\") if the cluster is as new, or " + instead);
+                            + "\") if the cluster runs that version or later, or " + instead);
         }
     }
 }

@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a Service opens the port that each broker advertises to clients outside, after all edits. */
+/** Checks that a Service exposes the port that each broker advertises to external clients. */
 final class ExternalWiring implements Check {
     private static final Rule NOT_SERVED = Rule.error(
                     "kafka-external-not-served",
-                    "the first connection of clients outside succeeds, then they are sent to this address and"
+                    "external clients can bootstrap, but then connect to the advertised address and"
                             + " cannot reach the broker",
                     "Apache Kafka documentation: advertised.listeners; bitnami/charts issues 3962, 25580;"
                             + " banzaicloud/koperator"
                             + " issue 634")
-            .fixInJava("call .external(...), .externalPort(n) and .replicas(n), from which all of them follow");
+            .fixInJava("use .external(...), .externalPort(n) and .replicas(n), which compute the Services and advertised ports");
 
     private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
@@ -42,7 +42,7 @@ final class ExternalWiring implements Check {
         }
     }
 
-    /** The brokers of one set, with the Services of its namespace. */
+    /** The brokers of one StatefulSet, with the Services of its namespace. */
     private record OfServer(Server server, List<ServiceDocument> services) {
         void check() {
             for (ListenerAddress listener : server.advertised()) {
@@ -67,7 +67,7 @@ final class ExternalWiring implements Check {
                 open.put(ordinal, ports);
                 hasWayIn |= !ports.isEmpty();
             }
-            // What leads to the brokers may stand elsewhere, such as in the settings of a proxy.
+            // The route to the brokers may be configured elsewhere, such as in a proxy.
             Rule rule = hasWayIn ? NOT_SERVED : NOT_SERVED.as(Severity.WARNING);
             for (Map.Entry<Integer, List<String>> broker : open.entrySet()) {
                 String port = advertised.get(broker.getKey());
@@ -79,18 +79,18 @@ final class ExternalWiring implements Check {
                             ConfigKey.ADVERTISED,
                             pod + " advertises the port " + port + ", and "
                                     + (ports.isEmpty()
-                                            ? "no Service opens one for it"
-                                            : "its Service opens " + String.join(" and ", ports)),
+                                            ? "no Service exposes a port for it"
+                                            : "its Service exposes " + String.join(" and ", ports)),
                             ports.isEmpty()
-                                    ? "give it a Service of type LoadBalancer or NodePort that selects " + POD_NAME
-                                            + ": " + pod + ", and opens " + port + " for the listener "
+                                    ? "add a Service of type LoadBalancer or NodePort that selects " + POD_NAME
+                                            + ": " + pod + ", and exposes " + port + " for the listener "
                                             + listener.name()
-                                    : "advertise the port that the Service opens, or let the Service open " + port);
+                                    : "advertise the port that the Service exposes, or change the Service's port to " + port);
                 }
             }
         }
 
-        /** The port that the listener has in the pod; null where that is not known. */
+        /** The listener's container port; null if it is unknown. */
         private @Nullable String target(String name) {
             for (ListenerAddress listener : server.listeners()) {
                 if (listener.name().equals(name) && !listener.port().contains("$")) {
@@ -100,7 +100,7 @@ final class ExternalWiring implements Check {
             return null;
         }
 
-        /** What clients outside can connect to, to reach the listener of this broker and of no other. */
+        /** The external ports that route to this broker's listener only. */
         private List<String> openPorts(int ordinal, @Nullable String target) {
             Map<String, String> labels = new TreeMap<>(server.set().podLabels());
             labels.put(POD_NAME, server.set().name() + "-" + ordinal);
@@ -118,7 +118,7 @@ final class ExternalWiring implements Check {
             return open;
         }
 
-        /** Whether all nodes lead to the listener by this port, where brokers are told apart by their nodes. */
+        /** Whether a shared NodePort Service exposes the port, for brokers that advertise their Kubernetes node's address. */
         private boolean isOpenOnAllNodes(String port, @Nullable String target) {
             for (ServiceDocument service : services) {
                 if (Workload.selects(service.selector(), server.set().podLabels())) {
@@ -132,7 +132,7 @@ final class ExternalWiring implements Check {
             return false;
         }
 
-        /** The ports of a Service that is open to clients outside. */
+        /** The ports of an external Service that route to the target port. */
         private List<MapNode> leadingTo(ServiceDocument service, @Nullable String target) {
             List<MapNode> ports = new ArrayList<>();
             if (service.text("type").matches("LoadBalancer|NodePort")) {
@@ -142,14 +142,14 @@ final class ExternalWiring implements Check {
             return ports;
         }
 
-        /** The number of the port in the pod that the Service's one leads to. */
+        /** The container port number that a Service port targets. */
         private String targetOf(MapNode port) {
             String target = Nodes.text(port, port.get("targetPort") == null ? "port" : "targetPort");
             MapNode named = Nodes.named(Nodes.maps(server.container(), "ports"), target);
             return named == null ? target : Nodes.text(named, "containerPort");
         }
 
-        /** Whether a container opens the port on the node that its pod runs on. */
+        /** Whether the pod exposes the port through {@code hostPort} or {@code hostNetwork}. */
         private boolean isOpenOnNode(String port) {
             boolean onNode = server.podText("hostNetwork").equals("true");
             for (MapNode container : server.set().containers()) {

@@ -7,12 +7,12 @@ import dev.statefulstack.manifest.JvmSizes;
 import dev.statefulstack.plan.Quantities;
 import java.util.List;
 
-/** Whether the heap fits into the memory, in the finished manifests. */
+/** Checks that the heap fits into the memory limit in manifests. */
 final class HeapCheck implements Check {
-    /** For options too. */
+    /** Also reported for options, by {@link KafkaChecks}. */
     static final Rule HEAP_OVER_MEMORY = Rule.error(
             "kafka-heap-over-memory",
-            "the kernel kills the process if heap, threads and buffers exceed the memory",
+            "the container is OOMKilled if heap, threads and buffers exceed the memory limit",
             "Linux control groups: memory.max");
 
     private static final String OPTIONS = "KAFKA_HEAP_OPTS";

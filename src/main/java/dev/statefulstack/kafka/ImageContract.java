@@ -6,18 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a family of images expects and does.
+ * The paths, user and startup behavior of a family of Kafka images.
  *
- * @param method of {@link KafkaImage} that names it
- * @param lastSegment of the image's path
- * @param first the first version of Kafka in it that is known
- * @param run the image's own command, for wrappers that must end in it
- * @param configs the tool that writes users and other dynamic settings
+ * @param method the factory method of {@link KafkaImage} for this family
+ * @param lastSegment the last segment of the image's repository path
+ * @param first the oldest supported Kafka version of this family
+ * @param run the image's default command, which wrapper scripts must exec
+ * @param configs the path of {@code kafka-configs}, which writes SCRAM users and other dynamic configuration
  * @param user numeric id of the image's user and group
- * @param scratch directories that the image writes to outside of the data
- * @param logsToFiles whether the server logs to files, unless it gets another configuration
- * @param performanceOptions flags of the JVM that the image would lose, or null where it keeps them
- * @param refused variables with which the image stops
+ * @param scratch directories that the image writes to, apart from the data directory
+ * @param logsToFiles whether the server logs to files by default
+ * @param performanceOptions Kafka's default JVM flags if the image drops them, otherwise null
+ * @param refused environment variables that make the entrypoint exit
  */
 record ImageContract(
         String method,
@@ -68,7 +68,7 @@ record ImageContract(
                     new Storage.Scratch("tmp", "/tmp", "256Mi", false)),
             false,
             null,
-            // The script "configure" takes them for settings of a time before listeners.
+            // The script "configure" rejects them as settings that listeners have replaced.
             List.of("KAFKA_ADVERTISED_PORT", "KAFKA_ADVERTISED_HOST", "KAFKA_HOST", "KAFKA_PORT"));
 
     static final List<ImageContract> ALL = List.of(APACHE, CONFLUENT);
@@ -76,10 +76,10 @@ record ImageContract(
     /** Where the volume is mounted. Confluent's image checks it before the start (KAFKA_DATA_DIRS). */
     static final String DATA = "/var/lib/kafka/data";
 
-    /** Below the mount: a new ext4 volume holds lost+found, which Kafka refuses to start beside. */
+    /** A subdirectory of the mount: a new ext4 volume contains lost+found, which Kafka rejects in a log directory. */
     static final String LOG_DIRS = DATA + "/kafka-log";
 
-    /** The directory for logs of the garbage collector. */
+    /** The directory for garbage collection logs. */
     String logs() {
         for (Storage.Scratch directory : scratch) {
             if (directory.name().equals(LOGS)) {
@@ -89,12 +89,12 @@ record ImageContract(
         throw new IllegalStateException(method);
     }
 
-    /** The tool that describes topics. */
+    /** The path of {@code kafka-topics}. */
     String topics() {
         return configs.replace("configs", "topics");
     }
 
-    /** There is one for each family. What a record makes of its parts costs 20 ms of a cold start, for method handles. */
+    /** Compares only the family. A record's generated {@code equals} adds 20 ms to a cold start, for method handles. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ImageContract that && method.equals(that.method);

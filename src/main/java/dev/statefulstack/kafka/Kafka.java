@@ -12,9 +12,9 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is true of Apache Kafka's nodes, with the images of Apache and Confluent. */
+/** The system description of Apache Kafka, for the Apache and Confluent images. */
 public final class Kafka {
-    /** Rules for stacks and for anybody's manifests; loaded when the first of them is needed. */
+    /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
     private static final class Rules {
         static final List<Check> ALL = List.of(
                 new QuorumCheck(),
@@ -32,7 +32,7 @@ public final class Kafka {
 
     public static final SystemSpec SPEC = SystemSpec.of("kafka", "kafka", "kafka-native", "cp-kafka")
             .releases(KafkaImage.RELEASES)
-            // Brokers do not vote, so nobody votes whom no list names.
+            // Brokers do not vote: only the nodes in the voter list do.
             .voters(new ServerFacts.Voters(
                     List.of(
                             ServerFacts.ListedIn.of("KAFKA_CONTROLLER_QUORUM_VOTERS"),
@@ -40,44 +40,44 @@ public final class Kafka {
                     List.of(),
                     true))
             .readiness(new ServerFacts.Readiness(List.of("kafka-metadata-quorum"), ""))
-            // All images of Confluent do.
+            // All Confluent images read variables this way.
             .variables(ServerFacts.Variables.of("kafka|kafka-native|cp-.*", false))
             .endings(
                     // apache/kafka MetaPropertiesEnsemble.verify, of 3.7 and newer.
                     new Ending(
                             "Invalid cluster.id in",
-                            "the volume belongs to a cluster with another id than CLUSTER_ID. Set CLUSTER_ID to the"
+                            "the volume belongs to a Kafka cluster whose id differs from CLUSTER_ID. Set CLUSTER_ID to the"
                                     + " id after \"but read\""),
                     // apache/kafka MetaPropertiesEnsemble.verify.
                     new Ending(
                             "If you moved your data, make sure your configured",
-                            "the pod's node id has changed, and its volume keeps the old one: the number after the"
-                                    + " word \"stored\". Set KAFKA_NODE_ID so that each pod gets its old number again."
-                                    + " Nothing has to be deleted"),
+                            "the pod's node id has changed, but its volume has the old one: the number after the"
+                                    + " word \"stored\". Set KAFKA_NODE_ID so that each pod gets its old id again."
+                                    + " You do not need to delete anything"),
                     // apache/kafka KafkaRaftServer.initializeLogDirs.
                     new Ending(
                             "No readable meta.properties files found|No `meta.properties` found in",
-                            "a log directory is not formatted; the image formats none that is added to log.dirs"
+                            "a log directory is not formatted: the image does not format one that is added to log.dirs"
                                     + " later. Add an init container that runs kafka-storage.sh format"
                                     + " --ignore-formatted -t <cluster id> -c <server.properties> on the same"
                                     + " volumes"),
-                    // apache/kafka LocalLog.parseTopicPartitionName; 3.7 and 4.4, tried.
+                    // apache/kafka LocalLog.parseTopicPartitionName; tested on 3.7 and 4.4.
                     new Ending(
                             "is not in the form of topic-partition",
-                            "the log directory is the top of the volume, where a folder such as lost+found is. Set"
-                                    + " KAFKA_LOG_DIRS to a folder inside it, such as /var/lib/kafka/data/kafka-log."
-                                    + " If topics are already at the top, move the strange folder away instead"),
+                            "the log directory is the root of the volume, which contains a directory such as lost+found. Set"
+                                    + " KAFKA_LOG_DIRS to a subdirectory, such as /var/lib/kafka/data/kafka-log."
+                                    + " If the root already holds partitions, move the other directory away instead"),
                     // apache/kafka LogManager.handleLogDirFailure; the reason is too far up for the termination
                     // message.
                     new Ending(
                             "Shutdown broker because all log dirs in .* have failed",
-                            "it could not write to its volume, which is full, read-only or broken. The exception"
-                                    + " above this line in the log says which. If it is full, expand it"),
-                    // apache/kafka KafkaRaftClient.maybeTransition; 4.4, tried.
+                            "the broker could not write to its volume, which is full, read-only or broken. The exception"
+                                    + " above this line in the log has the cause. If the volume is full, expand it"),
+                    // apache/kafka KafkaRaftClient.maybeTransition; tested on 4.4.
                     new Ending(
                             "which is inconsistent with current leader OptionalInt.empty and epoch 0",
-                            "this node led the metadata quorum before it lost its volume. It can join after the"
-                                    + " other voters have elected a new leader, so a majority of them must run"))
+                            "this controller was the KRaft leader before it lost its volume. It can rejoin after the"
+                                    + " other voters have elected a new leader, so a majority of them must be running"))
             .questions(KafkaHealth::questions)
             // Only the bootstrap gate reports empty members, and it rebuilds the cluster too.
             .recovery(loss -> List.of())
@@ -91,12 +91,12 @@ public final class Kafka {
         return Rules.ALL;
     }
 
-    /** Whether a stack computes the line of {@code server.properties}. */
+    /** Whether the stack computes this {@code server.properties} key. */
     public static boolean isComputed(String key) {
         return KafkaConfig.insteadOf(key) != null;
     }
 
-    /** The line of {@code server.properties} that the images make of a variable; null for one that is computed, or no line. */
+    /** The {@code server.properties} key for a variable; null if the stack computes it, or the variable is not a setting. */
     public static @Nullable String setting(String variable) {
         boolean line = variable.startsWith(KafkaConfig.PREFIX)
                 && !variable.endsWith("_OPTS")
@@ -117,7 +117,7 @@ public final class Kafka {
         return Nodes.named(Nodes.maps(container, "env"), ConfigKey.ROLES.variable()) != null;
     }
 
-    /** Whether it is a broker of the time before Kafka 4, whose controllers are elected through ZooKeeper. */
+    /** Whether the container is a broker in ZooKeeper mode, which Kafka 4 removed. */
     static boolean needsZooKeeper(MapNode container) {
         return !hasRoles(container)
                 && Nodes.named(Nodes.maps(container, "env"), ConfigKey.ZOOKEEPER.variable()) != null;

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.monitoring.JmxAgent;
@@ -25,46 +26,46 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with a cluster's options. */
+/** Validates the options of a Kafka stack. */
 final class KafkaChecks extends ChecksBase {
     private static final Rule IMAGE_UNKNOWN = Rule.fatal(
             "kafka-image-unknown",
-            "variables, directories and user depend on the image, and keys on the version",
+            "environment variables, directories and user depend on the image, and configuration keys on the Kafka version",
             "apache/kafka docker/jvm/Dockerfile and docker/resources/common-scripts");
     private static final Rule VERSION_OLD = Rule.fatal(
             "kafka-version-too-old",
-            "the image's contract begins with that version",
+            "older versions of the image do not exist or are configured differently",
             "apache/kafka images, published from 3.7.0 on");
     private static final Rule VERSION_UNTESTED = Rule.warning(
             "kafka-version-untested",
-            "keys and checks of servers change between versions",
+            "Kafka's configuration keys and their validation change between versions",
             "statefulstack, tested up to Kafka " + KafkaImage.RELEASES.newest());
     private static final Rule TOO_MANY = Rule.error(
                     "kafka-too-many-voters",
-                    "every change of metadata waits for a majority of all voters, and the number of voters can"
-                            + " never change",
+                    "every metadata change waits for a majority of the controllers, and the size of a static KRaft quorum"
+                            + " cannot change",
                     "Apache Kafka documentation, KRaft: combined nodes are not for large or critical clusters")
             .replacing("quorum-even");
     private static final Rule CONTROLLERS = Rule.fatal(
             "kafka-controllers-out-of-range",
-            "a quorum has at least one voter, and the ids of brokers start at " + KafkaPlanner.FIRST_BROKER,
+            "a KRaft quorum needs at least one controller, and broker ids start at " + KafkaPlanner.FIRST_BROKER,
             "Apache Kafka documentation, KRaft: three or five controllers");
     private static final Rule ORDINAL = Rule.fatal(
             "kafka-first-ordinal-with-controllers",
-            "the ids of all nodes must differ, and the id of a node is its ordinal",
+            "node ids must be unique, and each node id is the pod's ordinal",
             "Kafka's own checks in kafka.server.KafkaConfig");
     private static final Rule MORE_BROKERS = Rule.fatal(
             "kafka-more-brokers-out-of-range",
-            "the ids of all nodes must differ, and the id of a node is its ordinal",
+            "node ids must be unique, and each node id is the pod's ordinal",
             "Kafka's own checks in kafka.server.KafkaConfig");
     private static final Rule FEW_BROKERS = Rule.warning(
             "kafka-few-brokers",
-            "a restart of one broker leaves no spare replica, or stops writes",
+            "restarting one broker leaves partitions without a spare replica, or stops writes",
             "Apache Kafka documentation: min.insync.replicas");
     private static final Rule SINGLE = Rule.info(
             "kafka-single-node",
-            "nothing is replicated, and each restart is an outage, and one voter cannot become three later",
-            "Kafka 3.6.1 to 4.4.0, tried: voters of the state file against those of the settings");
+            "nothing is replicated, every restart causes downtime, and a static KRaft quorum cannot grow later",
+            "tested on Kafka 3.6.1 to 4.4.0: the voters in the quorum state file must match the configuration");
     private static final Rule CLUSTER_ID = Rule.fatal(
             "kafka-cluster-id-illegal",
             "tools and later versions expect 16 bytes in URL-safe Base64",
@@ -75,20 +76,20 @@ final class KafkaChecks extends ChecksBase {
             "org.apache.kafka.common.Uuid");
     private static final Rule HEAP_LARGE = Rule.warning(
             "kafka-heap-leaves-little",
-            "Kafka serves reads from the page cache, which uses the memory that the heap leaves; Strimzi takes half",
+            "Kafka serves reads from the page cache, which gets only the memory that the heap does not use",
             "Strimzi: heap is 50 percent of the memory, at most 5 GiB");
     private static final Rule HEAP_SMALL = Rule.error(
             "kafka-heap-too-small",
             "log compaction alone needs a buffer of 128 MiB in the heap, and the server dies with an OutOfMemoryError",
-            "Kafka 4.4.0, tried with 128 and 256 MiB; Apache Kafka documentation: log.cleaner.dedupe.buffer.size");
+            "tested on Kafka 4.4.0 with 128 and 256 MiB; Apache Kafka documentation: log.cleaner.dedupe.buffer.size");
 
     private static final ImageVersions VERSIONS = new ImageVersions(
             "Kafka", new ImageVersions.Rules(IMAGE_UNKNOWN, VERSION_OLD, VERSION_UNTESTED), KafkaImage.RELEASES);
 
-    /** Most voters; beyond, each change of metadata waits for more answers and no more failures are survived. */
+    /** The largest supported quorum: more voters slow down every metadata change. */
     private static final int MOST_VOTERS = 5;
 
-    /** More is most likely a typing error. */
+    /** A higher number is most likely a typo. */
     private static final int MOST_BROKERS = 900;
 
     /** In bytes. */
@@ -122,12 +123,12 @@ final class KafkaChecks extends ChecksBase {
                     setting,
                     "Kubernetes " + version + " does not label pods with the zone of their node",
                     "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL
-                            + "\") if the cluster is as new, or leave the call out: below, only a program that may read"
-                            + " nodes learns the zone");
+                            + "\") if the cluster runs that version or later, or remove the call: older versions expose"
+                            + " the zone only to pods with RBAC access to nodes");
         }
     }
 
-    /** Looks at what only some clusters have; the others need not even load what looks. */
+    /** Checks optional features only if they are used, so that other stacks do not load those classes. */
     private void parts() {
         Options options = settings.options();
         if (options.setting(KafkaOptions.EXTERNAL) != null) {
@@ -170,38 +171,38 @@ final class KafkaChecks extends ChecksBase {
         }
         long next = (long) settings.firstOrdinal() + settings.replicas();
         if (settings.options().setting(KafkaOptions.CONTROLLERS) != null) {
-            unread(setting, "the controllers have nodes of their own", "raise .replicas(n), the number of brokers");
+            unread(setting, "the stack has dedicated controllers", "raise .replicas(n), the number of brokers");
         } else if (settings.release() != null) {
             add(
                     ReleaseChecks.OTHER_PODS,
                     setting,
-                    "a stack that takes over a release has either nodes that are both, or dedicated controllers",
-                    "let the release's other brokers hand over their partitions and remove them first");
+                    "a stack that takes over a release supports either combined nodes only, or dedicated controllers",
+                    "first reassign the partitions of the release's broker-only nodes, and remove those nodes");
         } else if (count < 1 || count > MOST_BROKERS) {
-            add(MORE_BROKERS, setting, count + " more brokers", "use a number from 1 to " + MOST_BROKERS);
+            add(MORE_BROKERS, setting, Counts.of(count, "more broker"), "use a number from 1 to " + MOST_BROKERS);
         } else if (next > KafkaPlanner.FIRST_BROKER) {
             add(
                     MORE_BROKERS,
                     setting,
-                    "the nodes that vote have ids up to " + (next - 1) + ", and the ids of more brokers start at "
+                    "the combined nodes have ids up to " + (next - 1) + ", and the ids of additional brokers start at "
                             + KafkaPlanner.FIRST_BROKER,
                     "use a lower .firstOrdinal(n)");
         }
     }
 
-    /** What was said about parts that are not there. */
+    /** Reports options for features that are not enabled. */
     private void unread() {
         if (settings.options().setting(KafkaOptions.CONTROLLERS) == null) {
             unread(
                     settings.options().explicit(KafkaOptions.CONTROLLER_SIZE),
-                    "the controllers do not have nodes of their own",
-                    "call .dedicatedControllers(3), or leave the call out");
+                    "the stack has no dedicated controllers",
+                    "call .dedicatedControllers(3), or remove the call");
         }
         if (settings.options().setting(KafkaOptions.EXTERNAL) == null) {
             unread(
                     settings.options().explicit(KafkaOptions.EXTERNAL_PORT),
-                    "there is no access from outside of the cluster",
-                    "call .external(...), or leave the call out");
+                    "the stack has no external access",
+                    "call .external(...), or remove the call");
         }
     }
 
@@ -214,13 +215,13 @@ final class KafkaChecks extends ChecksBase {
                 image == null ? KafkaImage.RELEASES.first() : image.contract().first(),
                 image == null ? unrecognised(text) : "no version can be read from " + image,
                 image == null && isBitnami()
-                        ? "use apache/kafka with the tag of the same version; for a cluster that runs, call"
+                        ? "use apache/kafka with the tag of the same version; for a running cluster, call"
                                 + " .takesOver(BitnamiRelease.named(\"" + settings.name()
                                 + "\")) too, which keeps its data"
                         : "call .image(\"" + text
                                 + "\", KafkaImage.apache(\"" + KafkaImage.RELEASES.newest()
                                 + "\")) or KafkaImage.confluent(\"8.0.0\")"
-                                + " with the version that it holds, if it behaves like one of these");
+                                + " with the image's version, if it is compatible with one of these images");
     }
 
     private boolean isBitnami() {
@@ -230,10 +231,10 @@ final class KafkaChecks extends ChecksBase {
 
     private String unrecognised(String text) {
         return isBitnami()
-                ? "'" + text + "' is Bitnami's: it reads KAFKA_CFG_ variables, runs as user 1001 and keeps data below"
-                        + " /bitnami/kafka, and its free tags get no updates any more"
+                ? "'" + text + "' is a Bitnami image: it reads KAFKA_CFG_ variables, runs as user 1001 and stores data in"
+                        + " /bitnami/kafka, and its free tags no longer get updates"
                 : "'" + text
-                        + "' is not recognised: its path ends neither in /kafka of Apache nor in /cp-kafka, or it has"
+                        + "' is not recognised: its path ends in neither /kafka (Apache) nor /cp-kafka (Confluent), or it has"
                         + " no tag";
     }
 
@@ -246,25 +247,29 @@ final class KafkaChecks extends ChecksBase {
         }
         String call = controllers == null ? ".replicas(" : ".dedicatedControllers(";
         if (controllers != null && (voters < 1 || voters > KafkaPlanner.FIRST_BROKER)) {
-            add(CONTROLLERS, setting, voters + " controllers", "use .dedicatedControllers(3)");
+            add(CONTROLLERS, setting, Counts.of(voters, "controller"), "use .dedicatedControllers(3)");
         } else if (voters == 1) {
-            add(SINGLE, setting, "one node votes", "use " + call + "3) for anything but development");
+            add(SINGLE, setting, "the KRaft quorum has one voter", "use " + call + "3) for anything but development");
         } else if (voters == 2) {
             add(
                     QuorumCheck.TWO_VOTERS,
                     setting,
-                    "two nodes vote",
+                    "the KRaft quorum has two voters",
                     "use " + call + "3), or " + call + "1) for development");
         } else if (voters > MOST_VOTERS) {
             add(
                     TOO_MANY,
                     setting,
-                    voters + " nodes vote",
+                    "the KRaft quorum has " + voters + " voters",
                     controllers == null
-                            ? "make controllers nodes of their own: .dedicatedControllers(3)"
+                            ? "separate the controllers from the brokers: .dedicatedControllers(3)"
                             : "use .dedicatedControllers(3) or .dedicatedControllers(5)");
         } else if (voters % 2 == 0) {
-            add(QuorumCheck.EVEN_VOTERS, setting, voters + " nodes vote", "use " + call + "3) or " + call + "5)");
+            add(
+                    QuorumCheck.EVEN_VOTERS,
+                    setting,
+                    "the KRaft quorum has " + Counts.of(voters, "voter"),
+                    "use " + call + "3) or " + call + "5)");
         }
         if (controllers != null) {
             brokers();
@@ -278,14 +283,14 @@ final class KafkaChecks extends ChecksBase {
                     ORDINAL,
                     ordinal,
                     "brokers are numbered from " + KafkaPlanner.FIRST_BROKER + " and controllers from 0",
-                    "leave the call out");
+                    "remove the call");
         }
         Setting<Integer> replicas = settings.replicasSetting();
         if (replicas != null && replicas.value() != null && replicas.value() < 3) {
             add(
                     FEW_BROKERS,
                     replicas,
-                    replicas.value() + " brokers hold fewer than three replicas",
+                    Counts.of(replicas.value(), "broker holds", "brokers hold") + " fewer than three replicas of each partition",
                     "use .replicas(3) or more");
         }
         Setting<KafkaOptions.Size> setting = settings.options().setting(KafkaOptions.CONTROLLER_SIZE);
@@ -309,7 +314,7 @@ final class KafkaChecks extends ChecksBase {
             add(
                     AmountRules.UNIT,
                     setting,
-                    "'" + text + "' is " + bytes + " bytes",
+                    "'" + text + "' is " + Counts.of(bytes, "byte"),
                     "write .controllerSize(\"500m\", \"2Gi\", \"10Gi\")");
         }
     }
@@ -319,7 +324,7 @@ final class KafkaChecks extends ChecksBase {
             add(
                     AmountRules.ILLEGAL,
                     setting,
-                    "'" + text + "' is not a positive amount",
+                    "'" + text + "' is not a positive quantity",
                     "write .controllerSize(\"500m\", \"2Gi\", \"10Gi\")");
         }
     }
@@ -335,16 +340,20 @@ final class KafkaChecks extends ChecksBase {
                     CLUSTER_ID,
                     setting,
                     "'" + id + "' is not a valid cluster id",
-                    "use what kafka-storage.sh random-uuid prints, or leave it out to derive it from namespace and"
+                    "use the output of kafka-storage.sh random-uuid, or remove the call to derive the id from namespace and"
                             + " name");
         } else if (id.equals(ClusterId.PUBLIC)) {
             add(
                     QuorumCheck.CLUSTER_ID_PUBLIC,
                     setting,
-                    id + " is the image's constant",
-                    "leave the call out, or use an id of its own");
+                    id + " is the image's default cluster id",
+                    "remove the call, or use a unique id");
         } else if (!ClusterId.isCanonical(id) && settings.release() == null) {
-            add(CLUSTER_ID_CANONICAL, setting, id + " does not end in A, Q, g or w", "use what random-uuid prints");
+            add(
+                    CLUSTER_ID_CANONICAL,
+                    setting,
+                    id + " does not end in A, Q, g or w",
+                    "use the output of kafka-storage.sh random-uuid");
         }
     }
 
@@ -375,20 +384,20 @@ final class KafkaChecks extends ChecksBase {
             add(
                     HEAP_SMALL,
                     setting,
-                    "the heap is " + text + (Quantities.lacksUnit(heap) ? ", which is " + heap + " bytes" : ""),
+                    "the heap is " + text + (Quantities.lacksUnit(heap) ? ", which is " + Counts.of(heap, "byte") : ""),
                     "use .heap(\"256Mi\") or more, and 1Gi or more in production");
         } else if (memory != null && heap >= memory) {
             add(
                     HeapCheck.HEAP_OVER_MEMORY,
                     setting,
                     "the heap is " + text + " and the memory " + memoryText,
-                    "use a heap of about half of the memory, or more .memory(size)");
+                    "use a heap of about half of the memory, or raise .memory(size)");
         } else if (memory != null && heap > memory / 4 * 3) {
             add(
                     HEAP_LARGE,
                     setting,
                     "the heap is " + text + " of " + memoryText,
-                    "use a heap of about half of the memory, or more .memory(size)");
+                    "use a heap of about half of the memory, or raise .memory(size)");
         }
     }
 

@@ -6,26 +6,26 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keys of {@code server.properties}: how they become variables, and which of them are computed. */
+/** Maps {@code server.properties} keys to environment variables, and lists the keys that the stack computes. */
 final class KafkaConfig {
     static final String PREFIX = "KAFKA_";
 
-    /** Flags of the JVM. */
+    /** The variable with the JVM's performance flags. */
     static final String PERFORMANCE_OPTIONS = "KAFKA_JVM_PERFORMANCE_OPTS";
 
-    /** Keys that a stack computes, with what to say instead. */
+    /** Computed keys, each with the fix to suggest. */
     private static final Map<String, String> COMPUTED = new TreeMap<>();
 
-    /** Variables that are no keys but are computed as well. */
+    /** Computed variables that do not map to a key. */
     private static final Map<String, String> COMPUTED_VARIABLES = new TreeMap<>();
 
     static {
-        String members = "it follows from .replicas(n)";
+        String members = "it is derived from .replicas(n)";
         String ports = "call .clientPort(n), .internalPort(n) or .controllerPort(n)";
         COMPUTED.put("node.id", "it is the pod's ordinal; call .firstOrdinal(n)");
         COMPUTED.put("broker.id", "it is the pod's ordinal; call .firstOrdinal(n)");
-        COMPUTED.put("broker.rack", "one value for all brokers says nothing; call .racksFromZones()");
-        COMPUTED.put("process.roles", "every node is broker and controller");
+        COMPUTED.put("broker.rack", "the same rack for all brokers has no effect; call .racksFromZones()");
+        COMPUTED.put("process.roles", "every node is broker and controller, unless you call .dedicatedControllers(n)");
         COMPUTED.put("controller.quorum.voters", members + ", .firstOrdinal(n), the name and the namespace");
         COMPUTED.put("controller.listener.names", ports);
         COMPUTED.put("listeners", ports);
@@ -44,27 +44,27 @@ final class KafkaConfig {
         COMPUTED.put("share.coordinator.state.topic.min.isr", members);
         COMPUTED.put(
                 "sasl.mechanism.inter.broker.protocol",
-                "call .memberPasswords(secret) for PLAIN, or .internalTls(secret) for certificates. SCRAM needs users that"
-                        + " are in the cluster before the brokers are");
+                "call .memberPasswords(secret) for SASL/PLAIN, or .internalTls(secret) for mTLS. SCRAM would need users that"
+                        + " exist before the brokers start");
         COMPUTED.put(
                 "sasl.mechanism.controller.protocol",
-                "call .memberPasswords(secret) for PLAIN; the quorum keeps the users of SCRAM itself, so it cannot ask for"
-                        + " them (KAFKA-15513)");
-        COMPUTED.put("zookeeper.connect", "the nodes keep their metadata themselves (KRaft)");
+                "call .memberPasswords(secret) for SASL/PLAIN; controllers cannot use SCRAM, because they store its credentials"
+                        + " themselves (KAFKA-15513)");
+        COMPUTED.put("zookeeper.connect", "remove it: the stack runs in KRaft mode, without ZooKeeper");
 
         COMPUTED_VARIABLES.put("CLUSTER_ID", "call .clusterId(id)");
         COMPUTED_VARIABLES.put("KAFKA_HEAP_OPTS", "call .heap(size) or .memory(size)");
-        COMPUTED_VARIABLES.put(PERFORMANCE_OPTIONS, "call .env(\"KAFKA_OPTS\", flags), which comes after it");
+        COMPUTED_VARIABLES.put(PERFORMANCE_OPTIONS, "call .env(\"KAFKA_OPTS\", flags), whose flags take precedence");
     }
 
     private KafkaConfig() {}
 
-    /** What to say instead of the key, or null where it is not computed. */
+    /** The fix for setting a computed key; null if the key is not computed. */
     static @Nullable String insteadOf(String key) {
         return COMPUTED.get(key);
     }
 
-    /** What to say instead of the environment variable, or null where it is not computed. */
+    /** The fix for setting a computed variable; null if the variable is not computed. */
     static @Nullable String insteadOfVariable(String name) {
         String instead = COMPUTED_VARIABLES.get(name);
         return instead != null || !name.startsWith(PREFIX) ? instead : insteadOf(key(name));
@@ -85,7 +85,7 @@ final class KafkaConfig {
         return name.toString();
     }
 
-    /** The key that the images make of a variable. */
+    /** The key that the images derive from a variable. */
     static String key(String variable) {
         String dotted =
                 variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '.');
@@ -108,7 +108,7 @@ final class KafkaConfig {
         return false;
     }
 
-    /** Whether the key survives the way through a variable's name. */
+    /** Whether the key survives the conversion to a variable name and back. */
     static boolean isExpressible(String key) {
         if (key.isEmpty()) {
             return false;

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** The environment of nodes of one kind, from which the image renders {@code server.properties}. */
+/** The environment variables of one node group, from which the image renders {@code server.properties}. */
 final class KafkaEnvironment {
     /** A topic is created with the controllers' value from this version on, and brokers warn if they have one. */
     private static final Version CONTROLLERS_CREATE_TOPICS = Version.of(4, 3, 0);
@@ -21,10 +21,10 @@ final class KafkaEnvironment {
     /** The first version with share groups and their settings. */
     private static final Version SHARE_GROUPS = Version.of(4, 0, 0);
 
-    /** What the start script gives to the server and not to tools. Source: apache/kafka bin/kafka-server-start.sh. */
+    /** JVM arguments for the server only, not for the CLI tools. Source: apache/kafka bin/kafka-server-start.sh. */
     static final String SERVER_ARGUMENTS = "EXTRA_ARGS";
 
-    /** The id of the pod with the ordinal 0, where ids are not ordinals. */
+    /** The offset between pod ordinal and node id, if they differ. */
     static final String ID_BASE = "NODE_ID_BASE";
 
     private final Settings settings;
@@ -43,7 +43,7 @@ final class KafkaEnvironment {
     }
 
     /**
-     * The variables in an order in which every reference is to an earlier one.
+     * The variables, ordered so that each refers only to earlier ones.
      *
      * @param ordinalLabel whether the node's id is in a label of the pod; otherwise a wrapper sets it
      * @param brokers how many nodes can hold replicas
@@ -93,9 +93,9 @@ final class KafkaEnvironment {
         StringJoiner advertised = new StringJoiner(",");
         for (Listener listener : nodes.listeners()) {
             String port = ":{port:" + listener.port().name() + "}";
-            // An empty host listens everywhere; Kafka 3.9.0 refuses 0.0.0.0 for the controller.
+            // An empty host binds to all interfaces; Kafka 3.9.0 rejects 0.0.0.0 for the controller.
             own.add(listener.name() + "://" + port);
-            // The controller is never advertised: up to 3.8 it is refused, later it is found through the voters.
+            // The controller listener is never advertised: up to 3.8 that is an error, and later the voter list suffices.
             if (listener.isExternal()) {
                 advertised.add(Objects.requireNonNull(External.of(settings)).advertised(nodes.identity()));
             } else if (!listener.isController()) {
@@ -108,7 +108,7 @@ final class KafkaEnvironment {
         }
         StringJoiner protocols = new StringJoiner(",");
         for (Listener listener : all) {
-            // Controllers need none of those that only some clusters have: adding one leaves them alone.
+            // Dedicated controllers do not list optional listeners, so adding one does not restart them.
             if (nodes.kind().isBroker() || listener.isStandard()) {
                 protocols.add(listener.name() + ":" + listener.protocol());
             }
@@ -118,7 +118,7 @@ final class KafkaEnvironment {
             set(ConfigKey.INTER_BROKER_LISTENER, Listener.INTERNAL);
         }
         for (Listener listener : all) {
-            // Brokers are clients of the controllers, and log in with what the settings say of that listener.
+            // Brokers are clients of the controllers, and authenticate with the controller listener's settings.
             if (!listener.isController() && !nodes.listeners().contains(listener)) {
                 continue;
             }
@@ -128,18 +128,18 @@ final class KafkaEnvironment {
         }
     }
 
-    /** Replicas in as many zones as there are, and reads from the client's own. */
+    /** Spreads replicas across zones, and lets consumers fetch from a replica in their zone. */
     private void racks() {
         add(new Env(ConfigKey.RACK.variable(), Env.Self.ZONE));
         set(ConfigKey.REPLICA_SELECTOR, "org.apache.kafka.common.replica.RackAwareReplicaSelector");
     }
 
     /**
-     * Three replicas of which two must have a write, where there are three brokers: one may fail without stopping
-     * writes. Kafka's own defaults are 1 for topics and 3 for its internal ones, and neither fits every size.
+     * With three or more brokers: replication factor 3 and {@code min.insync.replicas} 2, so writes survive one failure.
+     * Kafka's defaults are 1 for user topics and 3 for internal topics, and neither fits every cluster size.
      *
-     * <p>Topics that name no factor get the controllers' value, so dedicated controllers must have it too. Source: Kafka
-     * 3.6.1 and 4.4.0, tried; KAFKA-19655.
+     * <p>The controllers supply the default replication factor, so dedicated controllers need it too. Source: tested on
+     * Kafka 3.6.1 and 4.4.0; KAFKA-19655.
      */
     private void replication(int factor, int inSync) {
         if (nodes.kind().isController() || brokersCreateTopics()) {
@@ -158,7 +158,7 @@ final class KafkaEnvironment {
                 set(ConfigKey.SHARES_FACTOR, factor);
                 set(ConfigKey.SHARES_MIN_IN_SYNC, inSync);
             }
-            // Clients of a release may rely on it: the chart leaves it on.
+            // Clients of a Bitnami release may rely on it: the chart leaves it enabled.
             set(ConfigKey.AUTO_CREATE, Boolean.toString(settings.release() != null));
         }
     }
@@ -167,7 +167,7 @@ final class KafkaEnvironment {
         return !version.isAtLeast(CONTROLLERS_CREATE_TOPICS);
     }
 
-    /** By key, so that the order of calls does not roll the pods. */
+    /** Sorted by key, so that reordering calls does not restart the pods. */
     private Map<String, String> config() {
         Map<String, String> config = new TreeMap<>();
         for (KeyValue line : settings.options().values(KafkaOptions.CONFIG)) {
@@ -182,8 +182,8 @@ final class KafkaEnvironment {
     }
 
     /**
-     * A server without heap ends, and is restarted: else it answers probes and serves nobody. The logs of the garbage
-     * collector are bounded; the start script's own take up to 1 GB. Source: Kafka 4.4.0 and 3.9.1, tried.
+     * Exits on OutOfMemoryError, because the server would otherwise pass its probes without serving clients. Limits the
+     * garbage collection logs, which take up to 1 GB by default. Source: tested on Kafka 4.4.0 and 3.9.1.
      */
     private String serverArguments() {
         String own = "-name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file="
@@ -205,7 +205,7 @@ final class KafkaEnvironment {
         return "-Xms" + size + " -Xmx" + size;
     }
 
-    /** In the largest unit that divides it; the JVM's letters are powers of 1024. */
+    /** Formats a size in the largest unit that divides it; the JVM's suffixes are powers of 1024. */
     static String jvmSize(long bytes) {
         if (bytes % (1 << 20) == 0) {
             return (bytes >> 20) + "m";
@@ -221,7 +221,7 @@ final class KafkaEnvironment {
         set(key, Integer.toString(value));
     }
 
-    /** Sets a key; one that is set already keeps its place. */
+    /** Sets a key; an existing key keeps its position. */
     private void set(ConfigKey key, String value) {
         add(Env.of(key.variable(), value));
     }

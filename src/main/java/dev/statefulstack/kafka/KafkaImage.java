@@ -6,14 +6,14 @@ import dev.statefulstack.plan.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an image does with its environment, for images that cannot be recognised by their name.
+ * Declares the family and version of a custom Kafka image that cannot be recognised by its name and tag.
  *
  * <pre>
  * {@code .image("registry.example.com/base/broker@sha256:...", KafkaImage.apache("4.4.0"))
  * }</pre>
  */
 public final class KafkaImage {
-    /** Source of the way: Apache Kafka documentation, upgrading to 4.3.0. */
+    /** Source of the upgrade path: Apache Kafka documentation, upgrading to 4.3.0. */
     static final Releases RELEASES = Releases.of("apache/kafka:%s", "apache-kafka", "3.7")
             .series("3.7.2", "2024-07-26")
             .series("3.8.1", "2024-11-06")
@@ -25,13 +25,13 @@ public final class KafkaImage {
             .series("4.4.0", "")
             .way("3.3", "4.0");
 
-    /** Confluent Platform 7 holds Kafka 3 and 8 holds 4, with equal minor versions. Source: Confluent, supported versions. */
+    /** Confluent Platform 7.x contains Kafka 3.x, and 8.x contains 4.x. Source: Confluent, supported versions. */
     private static final int PLATFORM_AHEAD = 4;
 
-    /** From this version on the image of Confluent turns single letters between dashes and dots into something else. */
+    /** From this version on, Confluent's image mistranslates variable names with a single-letter segment. */
     private static final Version CONFLUENT_GO_TOOL = Version.of(4, 1, 0);
 
-    /** From this version on Kafka refuses the empty variable that Confluent's image leaves on controllers. */
+    /** From this version on, Kafka rejects the empty advertised listeners that Confluent's image sets on controllers. */
     private static final Version EMPTY_IS_REFUSED = Version.of(4, 2, 0);
 
     private final ImageContract contract;
@@ -43,26 +43,26 @@ public final class KafkaImage {
     }
 
     /**
-     * The image behaves like {@code apache/kafka}.
+     * Declares that the image is compatible with {@code apache/kafka}.
      *
-     * @param version of Kafka, such as {@code 4.4.0}
+     * @param version the Kafka version, such as {@code 4.4.0}
      */
     public static KafkaImage apache(String version) {
         return new KafkaImage(ImageContract.APACHE, String.valueOf(version));
     }
 
     /**
-     * The image behaves like {@code confluentinc/cp-kafka}.
+     * Declares that the image is compatible with {@code confluentinc/cp-kafka}.
      *
-     * @param version of Confluent Platform, such as {@code 7.6.0}
+     * @param version the Confluent Platform version, such as {@code 7.6.0}
      */
     public static KafkaImage confluent(String version) {
         return new KafkaImage(ImageContract.CONFLUENT, String.valueOf(version));
     }
 
     /**
-     * Recognises an image by the last segment of its path and its tag; null where it can't. Other vendors call theirs
-     * {@code kafka} too, with other contracts, so their names in the path speak against it.
+     * Recognises an image by its last path segment and its tag, or returns null. Bitnami's and Strimzi's images are also
+     * called {@code kafka} but are configured differently, so they are excluded.
      */
     static @Nullable KafkaImage recognise(ImageReference image) {
         if (image.tag() == null || image.isBitnami() || image.hasSegment("strimzi")) {
@@ -80,13 +80,13 @@ public final class KafkaImage {
         return contract;
     }
 
-    /** The version that the image shows; null where it is none. */
+    /** The image's version; null if the tag is not a version. */
     @Nullable
     Version version() {
         return Version.parse(version);
     }
 
-    /** The version of Kafka in the image; null where it is not known. */
+    /** The Kafka version in the image; null if it is unknown. */
     @Nullable
     Version kafka() {
         Version shown = version();
@@ -100,7 +100,7 @@ public final class KafkaImage {
         return contract.equals(ImageContract.CONFLUENT) && kafka.isAtLeast(CONFLUENT_GO_TOOL);
     }
 
-    /** Whether a node that only votes needs its advertised listeners unset. */
+    /** Whether a dedicated controller needs its advertised listeners unset. */
     boolean leavesEmptyListeners(Version kafka) {
         return contract.equals(ImageContract.CONFLUENT) && kafka.isAtLeast(EMPTY_IS_REFUSED);
     }

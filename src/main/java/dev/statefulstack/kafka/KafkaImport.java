@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which options of the stack stand for what Kafka's nodes have in manifests that run already. */
+/** Translates existing Kafka manifests into stack options, for {@code import}. */
 public final class KafkaImport extends ImportBase<KafkaStack> {
-    /** Lines that options for security and {@code takesOver} compute beside those that stacks always compute. */
+    /** Keys that the security options and {@code takesOver} compute, in addition to {@link Kafka#isComputed}. */
     private static final String COMPUTED =
             "(listener\\.name|sasl|ssl|controller\\.quorum|config\\.providers)(\\..*)?|logs\\.dir";
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
-    /** As the chart calls those that become lines. */
+    /** The prefix of the Bitnami chart's variables for {@code server.properties}. */
     private static final String LINES = "KAFKA_CFG_";
 
     public KafkaImport() {
@@ -33,7 +33,7 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
                 Word.heap("KAFKA_HEAP_OPTS"));
     }
 
-    /** Controllers may be brokers, too; others are beside them then. */
+    /** Combined nodes are the main StatefulSet, and broker-only nodes are additional. */
     @Override
     protected boolean isFirst(Member member) {
         String roles = member.env(LINES + "PROCESS_ROLES") + member.env("KAFKA_PROCESS_ROLES");
@@ -60,7 +60,7 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
         }
     }
 
-    /** By {@code .external(...)}. */
+    /** Returns true: {@code .external(...)} sets the Service types. */
     @Override
     protected boolean saysTypes() {
         return true;
@@ -83,7 +83,7 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
         String name = member.set().name() + "-configuration";
         Document file = input.beside(member.set(), "ConfigMap", name);
         if (file == null) {
-            calls.note("lines of server.properties: give import the ConfigMap " + name + ", too");
+            calls.note("the settings in server.properties: also pass the ConfigMap " + name + " to import");
             return lines;
         }
         input.replace(file);
@@ -94,12 +94,12 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
                 lines.put(words[0].strip(), words[1].strip());
             }
         }
-        // Kafka's own value is 1, and the stack's follows from the number of brokers.
+        // Kafka's default is 1, while the stack derives the value from the number of brokers.
         String now = usual.env("KAFKA_MIN_INSYNC_REPLICAS");
         if (lines.getOrDefault(MIN_IN_SYNC, "1").equals("1") && !now.equals("1")) {
             calls.note(
-                    MIN_IN_SYNC + "=1, because the stack has " + now + ": before you move, set it for each topic that"
-                            + " has one or two replicas. Or else such topics refuse writes while a broker restarts");
+                    MIN_IN_SYNC + "=1, because the stack uses " + now + ": before you migrate, set it on each topic that"
+                            + " has one or two replicas. Otherwise these topics reject writes while a broker restarts");
         }
         return lines;
     }
@@ -116,24 +116,24 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
         if (ofChart && internal && controller) {
             calls.add("withoutMemberPasswords");
         } else if (ofChart && (internal || controller)) {
-            calls.note("passwords on one of INTERNAL and CONTROLLER only: make both alike with the chart first");
+            calls.note("SASL on only one of INTERNAL and CONTROLLER: first use the chart to give both the same protocol");
         }
         if (protocols.contains("EXTERNAL:")) {
-            calls.note("access from outside: call .external(ExternalAccess.loadBalancers(hosts)), or nodePorts");
+            calls.note("external access: call .external(ExternalAccess.loadBalancers(hosts)), or nodePorts");
         }
         if (!member.env("KAFKA_CLIENT_USERS").matches("|user1")) {
             calls.note("the users " + member.env("KAFKA_CLIENT_USERS")
-                    + ": make a Secret with a key for each, and call .plain(secret, users...)");
+                    + ": create a Secret with a key for each, and call .plain(secret, users...)");
         }
         if (protocols.contains("SSL")) {
-            calls.note("TLS: .tls(secret) needs a Secret with key and certificate as PEM, for all members");
+            calls.note("TLS: .tls(secret) needs one Secret with a PEM key and certificate for all brokers");
         }
     }
 
     @Override
     protected void others(Set<String> settings, Calls calls) {
         if (settings.contains("CLUSTER_ID")) {
-            calls.note("the cluster id: call .clusterId(id) with that of meta.properties on the volumes");
+            calls.note("the cluster id: call .clusterId(id) with the id in meta.properties on the volumes");
         }
     }
 }

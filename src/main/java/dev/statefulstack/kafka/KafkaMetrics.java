@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How Prometheus gets the measurements of brokers and controllers: the Java agent of its JMX exporter runs in each server
- * and answers plain HTTP. Tools in the same container run without it.
+ * Configures Prometheus metrics for brokers and controllers. The Prometheus JMX exporter runs as a Java agent in each
+ * server and serves metrics over plain HTTP. Kafka's CLI tools in the same container do not load it.
  *
  * <pre>
  * {@code .metrics(KafkaMetrics.agent("registry.example.com/base/jmx-exporter:1.0.1", "/jmx_prometheus_javaagent.jar")
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class KafkaMetrics {
-    /** What the port is called in pods and Services. */
+    /** The port's name in pods and Services. */
     static final String PORT = "metrics";
 
-    /** The port that Strimzi has for the same. Source: Prometheus wiki, default port allocations. */
+    /** The same port as in Strimzi. Source: Prometheus wiki, default port allocations. */
     private static final int DEFAULT_PORT = JmxAgent.PORT.number();
 
     private final @Nullable String image;
@@ -44,7 +44,7 @@ public final class KafkaMetrics {
         this.typed = typed;
     }
 
-    /** A copy that nobody else has yet, so that its maker may change it. */
+    /** A fresh copy, which the caller may mutate before returning it. */
     private KafkaMetrics then(String call) {
         KafkaMetrics copy = new KafkaMetrics(image, agent, typed + call);
         copy.port = port;
@@ -55,10 +55,10 @@ public final class KafkaMetrics {
     }
 
     /**
-     * With the agent of an image, from which an init container copies it. The project of the exporter publishes a jar
-     * and no image, so it is one of yours; any with the jar and the command {@code cp} will do.
+     * Copies the agent from another image with an init container. The JMX exporter project publishes only a jar, so you
+     * provide the image; it needs the jar and the command {@code cp}.
      *
-     * @param image with a tag other than {@code latest}, or a digest
+     * @param image an image with a digest, or with a tag other than {@code latest}
      * @param jar the agent's path in the image: {@code io.prometheus.jmx:jmx_prometheus_javaagent}, 0.20 or newer
      */
     public static KafkaMetrics agent(String image, String jar) {
@@ -66,7 +66,7 @@ public final class KafkaMetrics {
     }
 
     /**
-     * With an agent that the server's own image has. Confluent's images have one, whose name changes with its version:
+     * Uses an agent that is already in the Kafka image. Confluent's images include one, with the version in its name:
      * {@code /usr/share/java/cp-base-new/jmx_prometheus_javaagent-<version>.jar}.
      *
      * @param jar the agent's path in the image
@@ -75,7 +75,7 @@ public final class KafkaMetrics {
         return new KafkaMetrics(null, textOf(jar), "agentOfServerImage(" + quote(jar) + ")");
     }
 
-    /** Sets the port. Default: 9404. */
+    /** Sets the metrics port. Default: 9404. */
     public KafkaMetrics port(int number) {
         KafkaMetrics changed = then(".port(" + number + ")");
         changed.port = number;
@@ -83,10 +83,10 @@ public final class KafkaMetrics {
     }
 
     /**
-     * Sets the agent's configuration. Default: metrics of requests, replicas, disks and quorum, with the names that
-     * Strimzi's dashboards and the exporter's examples use. A change reaches running servers.
+     * Replaces the JMX exporter's configuration. Default: request, replica, log and KRaft metrics, named as in Strimzi's
+     * dashboards and the exporter's examples. A change takes effect without a restart.
      *
-     * @param yaml a whole file, as the documentation of the JMX exporter describes it
+     * @param yaml the complete configuration file, as described in the JMX exporter's documentation
      */
     public KafkaMetrics rules(String yaml) {
         KafkaMetrics changed = then(".rules(" + firstLine(yaml) + ")");
@@ -95,10 +95,10 @@ public final class KafkaMetrics {
     }
 
     /**
-     * Lets only pods of this namespace reach the port; may be called for several. Default: pods of all namespaces. The
-     * metrics contain the names of topics.
+     * Restricts the metrics port to pods in this namespace, through the NetworkPolicy. Calls add up. Default: all
+     * namespaces. The metrics contain topic names.
      *
-     * @param namespace in which Prometheus runs, such as {@code monitoring}
+     * @param namespace the namespace of Prometheus, such as {@code monitoring}
      */
     public KafkaMetrics scrapedFrom(String namespace) {
         KafkaMetrics changed = then(".scrapedFrom(" + quote(namespace) + ")");
@@ -109,16 +109,15 @@ public final class KafkaMetrics {
     }
 
     /**
-     * Adds a ServiceMonitor, for the operator of Prometheus. Default: none; clusters without the operator refuse it.
+     * Adds a ServiceMonitor for the Prometheus Operator. Default: none, because it needs the operator's CRD.
      */
     public KafkaMetrics serviceMonitor() {
         return withMonitor(".serviceMonitor()", labels());
     }
 
     /**
-     * Adds a ServiceMonitor with a label; may be called for several labels. A Prometheus takes those that its
-     * {@code serviceMonitorSelector} selects: where Helm has installed kube-prometheus-stack, the label
-     * {@code release} with the name of the release.
+     * Adds a ServiceMonitor with a label. Calls add up. Prometheus uses only ServiceMonitors that match its
+     * {@code serviceMonitorSelector}: for kube-prometheus-stack, set the label {@code release} to the Helm release name.
      */
     public KafkaMetrics serviceMonitor(String label, String value) {
         Map<String, String> more = labels();
@@ -141,7 +140,7 @@ public final class KafkaMetrics {
         return text == null || end < 0 ? quote(text) : "\"" + text.substring(0, end) + "...\"";
     }
 
-    /** Where the agent is copied from; null where the server's image has it. */
+    /** The image to copy the agent from; null if the Kafka image contains it. */
     @Nullable
     String image() {
         return image;
@@ -151,12 +150,11 @@ public final class KafkaMetrics {
         return agent;
     }
 
-    /** What answers there is no client and no member. */
     Port port() {
         return new Port(PORT, port, Port.Role.METRICS, "http");
     }
 
-    /** The agent's configuration; null for ours. */
+    /** The agent's configuration; null for the default. */
     @Nullable
     String rules() {
         return rules;
@@ -166,13 +164,13 @@ public final class KafkaMetrics {
         return scrapers;
     }
 
-    /** Null where no ServiceMonitor is wanted. */
+    /** Null if the stack has no ServiceMonitor. */
     @Nullable
     Map<String, String> monitorLabels() {
         return monitorLabels;
     }
 
-    /** As it was typed. */
+    /** The Java expression that built this object, for findings. */
     @Override
     public String toString() {
         return "KafkaMetrics." + typed;

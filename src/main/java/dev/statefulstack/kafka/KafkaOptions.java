@@ -19,7 +19,7 @@ final class KafkaOptions {
     static final Option<KeyValue> CONFIG = Option.of("config");
     static final Option<String> HEAP = Option.of("heap");
 
-    /** More of {@link KafkaEnvironment#SERVER_ARGUMENTS}. */
+    /** Additions to {@link KafkaEnvironment#SERVER_ARGUMENTS}. */
     static final Option<String> ARGUMENTS = Option.of("env");
 
     static final Option<Env.Source> CLUSTER_ID = Option.of("clusterId");
@@ -54,7 +54,7 @@ final class KafkaOptions {
             Option.holding("plain", "users", plain -> plain.users().keySet());
     static final Option<MemberPasswords> MEMBER_PASSWORDS = Option.of("memberPasswords");
 
-    /** Users whose passwords are the keys of their names in a Secret. */
+    /** SASL/SCRAM users. The Secret has one key per user name, with the password. */
     record Scram(String secret, List<String> users) implements SecretKeys {
         Scram {
             users = List.copyOf(users);
@@ -68,7 +68,7 @@ final class KafkaOptions {
         }
     }
 
-    /** Users whose passwords are in a Secret, with the key of each one's; without users, nobody is asked. */
+    /** SASL/PLAIN users, each with the Secret key of its password. No users means no SASL/PLAIN. */
     record Plain(String secret, Map<String, String> users) implements SecretKeys {
         static final Plain NONE = new Plain("", Collections.emptyMap());
 
@@ -99,7 +99,7 @@ final class KafkaOptions {
         return new Env.SecretKey(secret, key, "the password of the user " + user + ", in ASCII");
     }
 
-    /** The Secret with the passwords of brokers and controllers; empty where they need none. */
+    /** The Secret with the passwords of brokers and controllers; empty if they do not authenticate. */
     record MemberPasswords(String secret) implements SecretKeys {
         static final MemberPasswords NONE = new MemberPasswords("");
 
@@ -112,7 +112,7 @@ final class KafkaOptions {
         }
     }
 
-    /** One more listener for clients; without a Secret it is plaintext. */
+    /** An additional client listener; plaintext if it has no TLS Secret. */
     record Extra(String name, int port, @Nullable String secret) {}
 
     /** CPU, memory and storage of each dedicated controller. */

@@ -30,25 +30,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the plan of a cluster.
+ * Computes the plan of a Kafka stack.
  *
- * <p>Its settings were tried on live nodes: three combined ones of Kafka 4.4.0, and three controllers with five brokers
- * of 3.6.1 and 4.4.0. All register, the quorum has their names, and topics get the replication factors.
+ * <p>The settings were tested on three combined nodes of Kafka 4.4.0, and on three controllers with five brokers of
+ * 3.6.1 and 4.4.0.
  */
 final class KafkaPlanner {
     /** The port that both image families expose for clients. */
     static final int CLIENT_PORT = 9092;
 
-    /** Free of what images expose; the port that Strimzi uses for the same. */
+    /** Strimzi's replication port, which neither image family uses. */
     static final int INTERNAL_PORT = 9091;
 
-    /** The port of the quorum in Kafka's own examples. */
+    /** The controller port in Kafka's examples. */
     static final int CONTROLLER_PORT = 9093;
 
-    /** The port that this project has for clients outside; neither image family opens it for something else. */
+    /** The port of the external listener, which neither image family uses. */
     static final int EXTERNAL_PORT = 9094;
 
-    /** Ids of brokers begin here, so that they differ from those of dedicated controllers, which begin at 0. */
+    /** The first id of broker-only nodes, so that they do not collide with controller ids, which start at 0. */
     static final int FIRST_BROKER = 100;
 
     static final String CONTROLLER = "controller";
@@ -77,7 +77,7 @@ final class KafkaPlanner {
         this.metrics = isMeasured ? MetricsAgent.of(settings) : null;
     }
 
-    /** The contract that the user named, else the one that the name shows; null where there is neither. */
+    /** The image family that the user declared, otherwise the one recognised from the image name, otherwise null. */
     static @Nullable KafkaImage image(Settings settings) {
         KafkaImage named = settings.contract(KafkaOptions.IMAGE);
         ImageReference reference = settings.imageReference();
@@ -94,7 +94,7 @@ final class KafkaPlanner {
         return names;
     }
 
-    /** Voters first. */
+    /** The node groups, with the controllers first. */
     private List<NodeGroup> nodes() {
         Integer controllers = settings.options().find(KafkaOptions.CONTROLLERS);
         if (controllers != null) {
@@ -105,7 +105,7 @@ final class KafkaPlanner {
         return more == null ? List.of(combined()) : List.of(combined(), brokers(besideCombined(more)));
     }
 
-    /** Below the headless Service of the others, so that Services, guards and certificates stay as they are. */
+    /** Additional brokers share the combined nodes' headless Service, so Services, policies and certificates do not change. */
     private Identity besideCombined(int count) {
         return new Identity(
                 settings.name() + "-" + BROKER,
@@ -115,7 +115,7 @@ final class KafkaPlanner {
                 FIRST_BROKER);
     }
 
-    /** Those that serve clients; others may have joined the first ones. */
+    /** The groups with the broker role. */
     private static List<NodeGroup> brokers(List<NodeGroup> all) {
         List<NodeGroup> brokers = new ArrayList<>();
         for (NodeGroup nodes : all) {
@@ -146,7 +146,7 @@ final class KafkaPlanner {
             groups.add(group(nodes, all.get(0)));
             if (nodes.kind().isBroker()
                     && !identity.group().equals(serving.identity().group())) {
-                // The Services and guards of the first brokers cover the others.
+                // The first broker group's Services, PodDisruptionBudget and NetworkPolicy also cover this one.
                 continue;
             }
             accesses.add(new ServicePlan(
@@ -175,7 +175,7 @@ final class KafkaPlanner {
         return KafkaGate.applyTo(plan, all.get(0), image);
     }
 
-    /** One for each Secret, with what all listeners that read it need. */
+    /** One certificate per Secret, with the requirements of all listeners that use it. */
     private List<Certificate> certificates() {
         Map<String, Set<Certificate.Need>> needs = new LinkedHashMap<>();
         for (Listener listener : listeners) {
@@ -212,7 +212,7 @@ final class KafkaPlanner {
         return tasks;
     }
 
-    /** Those that clients and nodes inside use: at the one for outside, brokers advertise names from outside. */
+    /** The ports for internal Services. The external listener is left out, because it advertises external addresses. */
     private static List<Port> inside(List<Port> ports) {
         List<Port> inside = new ArrayList<>();
         for (Port port : ports) {
@@ -280,9 +280,9 @@ final class KafkaPlanner {
     }
 
     /**
-     * The client port opens only when the broker is registered, has caught up and is let in, which needs the quorum; so
-     * all nodes must start at once. Recovery after an unclean stop comes before that and can take half an hour. The
-     * other ports stay open without a quorum, so they say no more than that the process lives.
+     * The client port opens only after the broker has registered, caught up and been unfenced. That needs the quorum, so
+     * all pods must start in parallel. Log recovery after an unclean shutdown comes first and can take half an hour. The
+     * other ports stay open without a quorum, so they are suitable for liveness only.
      */
     private Lifecycle lifecycle(NodeGroup.Kind kind) {
         Lifecycle.Probes probes = switch (kind) {
@@ -301,7 +301,7 @@ final class KafkaPlanner {
         return new Lifecycle(Lifecycle.Start.PARALLEL, probes, files.stop(), NodeFiles.MIN_READY);
     }
 
-    /** The image's own command, behind a script where variables have to be set or unset first. */
+    /** The image's default command, wrapped in a script if variables must be set or unset first. */
     private Container.Command command(NodeGroup.Kind kind, boolean ordinalLabel) {
         boolean unset =
                 kind == NodeGroup.Kind.CONTROLLER && image.leavesEmptyListeners(Objects.requireNonNull(image.kafka()));

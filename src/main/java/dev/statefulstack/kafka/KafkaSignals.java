@@ -14,28 +14,28 @@ final class KafkaSignals {
                             "NoController",
                             3,
                             "sum(kafka_controller_kafkacontroller_activecontrollercount{$own}) == 0",
-                            "No controller leads the quorum.",
-                            "Topics cannot change, and partitions of a lost broker get no new leader. More than "
-                                    + "half of the controllers must run.")
+                            "The KRaft quorum has no active controller.",
+                            "Topics cannot be changed, and partitions of a failed broker get no new leader. A majority "
+                                    + "of the controllers must be running.")
                     .exceptIfUnread(),
             Alert.critical(
                     "PartitionsOffline",
                     5,
                     "max(kafka_controller_kafkacontroller_offlinepartitionscount{$own}) > 0",
-                    "{{ $value }} partitions have no leader.",
-                    "Nobody can read or write them until a broker with their data is back."),
+                    "Offline partitions (without a leader): {{ $value }}.",
+                    "Clients cannot read or write them until a broker with an in-sync replica is back."),
             Alert.critical(
                     "WritesRefused",
                     5,
                     "sum(kafka_server_replicamanager_underminisrpartitioncount{$own}) > 0",
-                    "{{ $value }} partitions have fewer replicas in sync than min.insync.replicas.",
-                    "Producers with acks=all get errors until the replicas are back."),
+                    "Partitions with an ISR smaller than min.insync.replicas: {{ $value }}.",
+                    "Producers with acks=all get errors until the replicas are in sync again."),
             Alert.warning(
                             "ReplicasBehind",
                             10,
                             "sum(kafka_server_replicamanager_underreplicatedpartitions{$own}) > 0",
-                            "{{ $value }} partitions have replicas that are not in sync.",
-                            "If one more broker stops, they refuse writes.")
+                            "Under-replicated partitions: {{ $value }}.",
+                            "If one more broker stops, they reject writes with acks=all.")
                     .exceptInUpdates());
 
     private static final List<Panel> PANELS = List.of(

@@ -24,18 +24,28 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Apache Kafka cluster without ZooKeeper (KRaft). Its nodes are brokers and controllers at once, or controllers are
- * nodes of their own.
+ * An Apache Kafka cluster in KRaft mode, without ZooKeeper. By default every Kafka node is both broker and controller;
+ * {@link #dedicatedControllers} separates the roles.
  *
- * <p>The listener {@code CLIENT} is for clients, {@code INTERNAL} for traffic between brokers, {@code CONTROLLER} for
- * the quorum, and on request {@code EXTERNAL} for clients outside of the Kubernetes cluster; {@link #listener} adds
- * more for clients. All are plaintext unless TLS is asked for. Node ids, roles, listeners, voters, replication factors,
- * cluster id and directories are computed.
+ * <p>The stack computes node ids, roles, listeners, quorum voters, replication factors, the cluster id and the log
+ * directories. It has these listeners:
+ *
+ * <ul>
+ *   <li>{@code CLIENT}, for clients in the Kubernetes cluster. Secure it with {@link #clientTls},
+ *       {@link #clientCertificates}, {@link #scram} or {@link #plain}.
+ *   <li>{@code EXTERNAL}, if you call {@link #external}. It always has the same TLS and authentication as {@code CLIENT}.
+ *   <li>{@code INTERNAL}, for inter-broker traffic. Secure it with {@link #internalTls} or {@link #memberPasswords}.
+ *   <li>{@code CONTROLLER}, for traffic between controllers and from brokers to controllers. It is never encrypted;
+ *       {@link #memberPasswords} adds authentication.
+ *   <li>Any that you add with {@link #listener}. They do not authenticate clients.
+ * </ul>
+ *
+ * <p>By default all listeners are plaintext without authentication, and ACLs are off.
  */
 @CheckReturnValue
 public final class KafkaStack extends StackBase<KafkaStack> {
 
-    /** Half of the default memory is heap: 1 GiB, what Kafka's own start script takes. */
+    /** Gives a heap of 1 GiB, the default of Kafka's start script. */
     static final String DEFAULT_MEMORY = "2Gi";
 
     private KafkaStack(Options options) {
@@ -47,13 +57,13 @@ public final class KafkaStack extends StackBase<KafkaStack> {
                 .orElse(KafkaOptions.CONTROLLER_SIZE, new KafkaOptions.Size("500m", DEFAULT_MEMORY, "10Gi")));
     }
 
-    /** A cluster called {@code name}, which is also the name of its client Service and StatefulSet. */
+    /** Creates a Kafka stack. Its client Service and StatefulSet are also called {@code name}. */
     public static KafkaStack named(String name) {
         return new KafkaStack(options(name, KafkaImage.RELEASES.defaultImage(), "10Gi", "500m", DEFAULT_MEMORY));
     }
 
     /**
-     * Sets an image of your own, with the official image that it behaves like.
+     * Sets a custom image, and declares which official image and version it is compatible with.
      *
      * @param contract such as {@code KafkaImage.apache("4.4.0")}
      */
@@ -62,52 +72,52 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Sets a line of {@code server.properties}, or replaces an earlier value. Computed keys are refused, and the
-     * message names the option to use instead.
+     * Sets a property in {@code server.properties}, or replaces an earlier value. A property that the stack computes is an
+     * error, and the message names the option to use instead.
      *
      * @param key such as {@code log.retention.hours}
-     * @param value not empty: the images would write {@code key=}, which stops the server for many keys
+     * @param value must not be empty: the images would write {@code key=}, which stops the server for many keys
      */
     public KafkaStack config(String key, String value) {
         return put(KafkaOptions.CONFIG, entry(key, value), key, value);
     }
 
-    /** Removes a line that an earlier {@link #config} set. If there is none, you get a finding. */
+    /** Removes a property that an earlier {@link #config} set. Reports a finding if there is none. */
     public KafkaStack withoutConfig(String key) {
         return forget(KafkaOptions.CONFIG, key, "withoutConfig");
     }
 
     /**
-     * Sets the initial and maximum size of the heap. Default: half of the memory. Kafka uses the rest as page cache.
+     * Sets the brokers' initial and maximum JVM heap size. Default: half of the memory. The rest serves as page cache.
      *
-     * @param size a Kubernetes quantity such as {@code 4Gi}, below the memory
+     * @param size a Kubernetes quantity such as {@code 4Gi}, less than the memory
      */
     public KafkaStack heap(String size) {
         return set(KafkaOptions.HEAP, size);
     }
 
     /**
-     * Sets the cluster id. Default: derived from namespace and name, so a second cluster of the same namespace and name
-     * elsewhere has the same id. Never change it: nodes refuse to start with disks that have another id.
+     * Sets the KRaft cluster id. Default: derived from namespace and name, so it is the same in every Kubernetes cluster.
+     * Never change it: a Kafka node does not start if its volume has a different id.
      *
-     * @param id 22 characters of URL-safe Base64, as {@code kafka-storage.sh random-uuid} prints them
+     * @param id 22 characters of URL-safe Base64, as printed by {@code kafka-storage.sh random-uuid}
      */
     public KafkaStack clusterId(String id) {
         return record(KafkaOptions.CLUSTER_ID, id == null ? null : new Env.Text(id), id);
     }
 
-    /** Takes the cluster id from a Secret. See {@link #clusterId}. */
+    /** Reads the cluster id from a Secret. See {@link #clusterId}. */
     public KafkaStack clusterIdFrom(String secret, String key) {
         return record(KafkaOptions.CLUSTER_ID_FROM, Env.SecretKey.of(secret, key, ClusterId.HOLDS), secret, key);
     }
 
     /**
-     * Goes on with the volumes of a release of Bitnami's chart, online and one pod after the other. The stack is called
-     * like the release's client Service, and the {@link #image} has the version that runs now.
+     * Migrates a release of Bitnami's Helm chart in place: reuses its PVCs and replaces its pods in a rolling update. Name
+     * the stack after the release's client Service, and set {@link #image} to the version that is running.
      *
-     * <p>Selectors, labels, user, directories, ids and ports are those of the chart then, and so are its defaults: the
-     * cluster id comes from the Secret {@code <name>-kraft}, and all listeners ask for users, with the passwords of the
-     * Secret {@code <name>-user-passwords}. Where the chart's values say something else, call {@link #clusterId},
+     * <p>The stack keeps the chart's selectors, labels, user id, directories, node ids and ports. It also uses the chart's
+     * defaults: the cluster id comes from the Secret {@code <name>-kraft}, and the listeners require SASL with the
+     * passwords in the Secret {@code <name>-user-passwords}. If your chart values differ, call {@link #clusterId},
      * {@link #plain}, {@link #withoutPlain} or {@link #withoutMemberPasswords}.
      */
     public KafkaStack takesOver(BitnamiRelease release) {
@@ -115,11 +125,11 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Runs controllers in a separate StatefulSet {@code <name>-controller} with ids from 0. The other nodes are only
-     * brokers, in {@code <name>-broker} with ids from 100, and {@link #replicas} is their number.
+     * Runs the KRaft controllers in their own StatefulSet {@code <name>-controller}, with node ids from 0. The brokers run
+     * in {@code <name>-broker} with node ids from 100, and {@link #replicas} sets their number.
      *
-     * <p>Default: every node is both, which suits three or five nodes, and {@link #moreBrokers} adds others. The number of
-     * controllers cannot change later.
+     * <p>Default: combined mode, in which every node is broker and controller. It suits three or five nodes, and
+     * {@link #moreBrokers} adds brokers. The quorum is static, so the number of controllers cannot change later.
      *
      * @param count 3 or 5; 1 for development
      */
@@ -128,8 +138,8 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Sets the CPU, memory and volume of each dedicated controller. Default: 500m, 2Gi and 10Gi. Metadata is small, so
-     * this rarely has to grow with the brokers.
+     * Sets the CPU request, memory and volume size of each dedicated controller. Default: 500m, 2Gi and 10Gi. Metadata is
+     * small, so controllers rarely need to grow with the brokers.
      */
     public KafkaStack controllerSize(String cpu, String memory, String storage) {
         return record(
@@ -146,37 +156,40 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Adds nodes that are only brokers to a cluster whose nodes are both: a StatefulSet {@code <name>-broker} with ids from
-     * 100. The number of nodes that vote is fixed at the first apply, and this one is not. Running pods do not restart.
-     * Afterwards move partitions to the new brokers: they get only new ones by themselves.
+     * Scales out a combined-mode cluster with broker-only nodes, in a StatefulSet {@code <name>-broker} with node ids from
+     * 100. Unlike the number of controllers, their number can change after the first apply. Running pods do not restart.
+     * Kafka assigns only new partitions to the new brokers, so reassign existing partitions afterwards.
      *
-     * <p>The number of replicas of new topics still follows from {@link #replicas}.
+     * <p>The default replication factor is still derived from {@link #replicas}.
      */
     public KafkaStack moreBrokers(int count) {
         return count == 0 ? withoutMoreBrokers() : set(KafkaOptions.MORE_BROKERS, count);
     }
 
-    /** Undoes {@link #moreBrokers}. Move all partitions away from these brokers first. */
+    /** Undoes {@link #moreBrokers}. First reassign all partitions away from these brokers. */
     public KafkaStack withoutMoreBrokers() {
         return forget(KafkaOptions.MORE_BROKERS);
     }
 
-    /** Sets the port that clients connect to. Default: 9092. */
+    /** Sets the port of the {@code CLIENT} listener. Default: 9092. */
     public KafkaStack clientPort(int port) {
         return set(KafkaOptions.CLIENT_PORT, port);
     }
 
-    /** Sets the port for traffic between brokers. Default: 9091. */
+    /** Sets the port of the inter-broker listener {@code INTERNAL}. Default: 9091. */
     public KafkaStack internalPort(int port) {
         return set(KafkaOptions.INTERNAL_PORT, port);
     }
 
-    /** Sets the port of the controller quorum. Default: 9093. It is part of the voters, so it cannot change later. */
+    /** Sets the port of the {@code CONTROLLER} listener. Default: 9093. It is part of the voter list, so it cannot change later. */
     public KafkaStack controllerPort(int port) {
         return set(KafkaOptions.CONTROLLER_PORT, port);
     }
 
-    /** Gives clients outside of the Kubernetes cluster access to each broker. Default: no access. */
+    /**
+     * Exposes the brokers to clients outside the Kubernetes cluster, through load balancers or node ports. The listener
+     * {@code EXTERNAL} has the same TLS and authentication as {@code CLIENT}. Default: no external access.
+     */
     public KafkaStack external(ExternalAccess access) {
         return set(KafkaOptions.EXTERNAL, access);
     }
@@ -187,17 +200,17 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Sets the port that brokers open for clients outside, and at which load balancers listen. Default: 9094. It has no
-     * effect without {@link #external}.
+     * Sets the port of the {@code EXTERNAL} listener and of its load balancers. Default: 9094. It has no effect without
+     * {@link #external}.
      */
     public KafkaStack externalPort(int port) {
         return set(KafkaOptions.EXTERNAL_PORT, port);
     }
 
     /**
-     * Uses the zone of a broker's node as its rack: replicas are spread over zones, and consumers that set
-     * {@code client.rack} read from a replica in their zone. Needs Kubernetes 1.35 and nodes with the label
-     * {@code topology.kubernetes.io/zone}. Default: brokers have no rack.
+     * Enables rack awareness, with each broker's availability zone as its {@code broker.rack}. Kafka spreads replicas
+     * across zones, and consumers that set {@code client.rack} fetch from a replica in their zone. Needs Kubernetes 1.35
+     * and the label {@code topology.kubernetes.io/zone} on Kubernetes nodes. Default: no racks.
      */
     public KafkaStack racksFromZones() {
         return record(KafkaOptions.RACKS, true);
@@ -209,8 +222,8 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Exports metrics of brokers and controllers for Prometheus, on a port of the headless Services. Default: no
-     * metrics.
+     * Exposes Prometheus metrics of brokers and controllers through the JMX exporter, on a port of the headless Services.
+     * Default: no metrics.
      *
      * @param metrics such as {@code KafkaMetrics.agent(image, jar).serviceMonitor()}
      */
@@ -224,18 +237,19 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Adds a plaintext listener for clients, or replaces one of the same name. The client Service has its port.
+     * Adds a plaintext client listener without authentication, or replaces the listener of that name. The client Service
+     * exposes its port.
      *
-     * @param name capital letters and digits, two at least; the port is called the same in small letters
+     * @param name at least two upper-case letters or digits; the port gets the same name in lower case
      */
     public KafkaStack listener(String name, int port) {
         return put(KafkaOptions.LISTENER, name == null ? null : new KafkaOptions.Extra(name, port, null), name, port);
     }
 
     /**
-     * Adds a listener for clients that speaks TLS, or replaces one of the same name.
+     * Adds a TLS client listener without authentication, or replaces the listener of that name.
      *
-     * @param secret as {@link #clientTls} takes it
+     * @param secret a TLS Secret, as for {@link #clientTls}
      */
     public KafkaStack listener(String name, int port, String secret) {
         return put(
@@ -246,24 +260,24 @@ public final class KafkaStack extends StackBase<KafkaStack> {
                 secret);
     }
 
-    /** Removes the {@link #listener} of that name. If there is none, you get a finding. */
+    /** Removes the {@link #listener} of that name. Reports a finding if there is none. */
     public KafkaStack withoutListener(String name) {
         return forget(KafkaOptions.LISTENER, name, "withoutListener");
     }
 
     /**
-     * Encrypts the traffic of clients on {@code CLIENT} with the certificate in a Secret. {@link #certificateNames}
-     * lists the names that it needs. This changes the protocol for all clients at once; to move clients one by one, add
-     * a {@link #listener} first.
+     * Enables TLS on the listeners {@code CLIENT} and {@code EXTERNAL}, with the certificate in a Secret.
+     * {@link #certificateNames} lists the DNS names that it needs. All clients must switch at once; to migrate them one by
+     * one, first add a TLS {@link #listener}.
      *
-     * <p>The key has to be PKCS#8 without a password ({@code BEGIN PRIVATE KEY}; in cert-manager
-     * {@code privateKey.encoding: PKCS8}): Kafka reads no other PEM, and the broker stops.
+     * <p>The private key must be unencrypted PKCS#8 ({@code BEGIN PRIVATE KEY}; in cert-manager,
+     * {@code privateKey.encoding: PKCS8}). With any other PEM format the broker does not start.
      *
-     * <p>A CronJob {@code <name>-certificates} makes brokers read renewed certificates each day, without a restart. Exchange
-     * the issuer in three steps, with a run of it after each: {@code ca.crt} with both issuers, the new certificate,
-     * {@code ca.crt} with the new issuer.
+     * <p>The CronJob {@code <name>-certificates} makes the brokers reload renewed certificates daily, without a restart. To
+     * rotate the CA, update the Secret in three steps and run that job after each: add the new CA to {@code ca.crt},
+     * replace the certificate, and remove the old CA from {@code ca.crt}.
      *
-     * @param secret an existing one of type {@code kubernetes.io/tls}, with the keys {@code tls.crt} and
+     * @param secret an existing Secret of type {@code kubernetes.io/tls}, with the keys {@code tls.crt} and
      *     {@code tls.key}
      */
     public KafkaStack clientTls(String secret) {
@@ -271,44 +285,43 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Requires clients on {@code CLIENT} to show a certificate of the issuer in {@code ca.crt}, which the Secret of
-     * {@link #clientTls} must contain.
+     * Requires mutual TLS (mTLS) on {@code CLIENT} and {@code EXTERNAL}: clients must present a certificate signed by the
+     * CA in {@code ca.crt}, which the Secret of {@link #clientTls} must contain.
      */
     public KafkaStack clientCertificates() {
         return record(KafkaOptions.CLIENT_CERTIFICATES, true);
     }
 
     /**
-     * Encrypts the traffic between brokers, and requires them to show a certificate of the issuer in {@code ca.crt}.
-     * The traffic of the quorum stays unencrypted; the network policy admits only members.
+     * Enables mutual TLS (mTLS) between brokers, on the listener {@code INTERNAL}. Traffic between controllers and from
+     * brokers to controllers stays unencrypted; the NetworkPolicy admits only the stack's pods to that port.
      *
-     * <p>Brokers show the same certificate to each other as servers and as clients, so its extended key usages, if it
-     * has any, name both. Key and renewal are as {@link #clientTls} says.
+     * <p>Brokers use the same certificate as servers and as clients, so its extended key usages, if it has any, must
+     * include both. See {@link #clientTls} for the key format and for renewal.
      *
-     * <p>Decide before the first apply: while a rolling restart changes the protocol, old and new brokers cannot reach
-     * each other. Later, delete all broker pods at once after the change was applied; the cluster is away meanwhile.
+     * <p>Decide before the first apply: during a rolling restart that changes the protocol, old and new brokers cannot
+     * connect. To enable it later, apply the change and delete all broker pods at once, which causes downtime.
      *
-     * @param secret an existing one of type {@code kubernetes.io/tls}, with the keys {@code tls.crt}, {@code tls.key}
-     *     and {@code ca.crt}, as cert-manager makes them
+     * @param secret an existing Secret of type {@code kubernetes.io/tls}, with the keys {@code tls.crt}, {@code tls.key}
+     *     and {@code ca.crt}, as cert-manager creates it
      */
     public KafkaStack internalTls(String secret) {
         return set(KafkaOptions.INTERNAL_TLS, secret);
     }
 
     /**
-     * Encrypts the traffic of clients and between brokers with one certificate: {@link #clientTls} and
-     * {@link #internalTls}.
+     * Enables TLS for client and inter-broker traffic with one certificate: calls {@link #clientTls} and
+     * {@link #internalTls}. Traffic to and between controllers stays unencrypted.
      */
     public KafkaStack tls(String secret) {
         return clientTls(secret).internalTls(secret);
     }
 
     /**
-     * Lets cert-manager make the certificates of {@link #clientTls}, {@link #internalTls} and each {@link #listener} with TLS,
-     * with the names, the key and the usages that brokers need, and renew them. It fills the Secrets, and replaces what they
-     * hold.
+     * Has cert-manager issue and renew the certificates for {@link #clientTls}, {@link #internalTls} and each TLS
+     * {@link #listener}, with the DNS names, key format and usages that brokers need. cert-manager overwrites the Secrets.
      *
-     * @param issuer of an authority of your own, since public ones sign no names of a cluster
+     * @param issuer an issuer for a private CA, because public CAs do not sign cluster-internal names
      */
     public KafkaStack certificateFrom(Issuer issuer) {
         return issuer(issuer);
@@ -325,15 +338,15 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * Requires a user and a password on {@code CLIENT}, by SASL/SCRAM-SHA-512; other listeners require none. A Job
-     * writes the users into the cluster, and is retried until it succeeds.
+     * Requires SASL/SCRAM-SHA-512 authentication on the listeners {@code CLIENT} and {@code EXTERNAL}, but not on those
+     * added with {@link #listener}. A Job creates the users in Kafka, and retries until it succeeds.
      *
-     * <p>Its name ends with a checksum, so it runs again when the users, the image or the brokers' listener change. It
-     * does not see the passwords: after you changed one in the Secret, delete the Job and apply again. A user that is left out here stays in the cluster until
-     * {@code kafka-configs.sh --delete-config SCRAM-SHA-512} takes it away.
+     * <p>The Job's name ends with a checksum, so it runs again when the users, the image or the inter-broker listener
+     * change. The checksum does not cover passwords: to rotate one, update the Secret, delete the Job and apply again. A
+     * user that you remove here stays in Kafka until you run {@code kafka-configs.sh --delete-config SCRAM-SHA-512}.
      *
-     * @param secret an existing one; the keys are the names of the users, the values their passwords, in ASCII
-     * @param users at least one
+     * @param secret an existing Secret with one key per user name, whose value is the password in ASCII
+     * @param users at least one user name
      */
     public KafkaStack scram(String secret, String... users) {
         List<@Nullable Object> arguments = arguments(secret, users);
@@ -343,17 +356,17 @@ public final class KafkaStack extends StackBase<KafkaStack> {
                 arguments.toArray());
     }
 
-    /** Undoes {@link #scram}. Users that the cluster already has stay there. */
+    /** Undoes {@link #scram}. Existing SCRAM users are not deleted from Kafka. */
     public KafkaStack withoutScram() {
         return forget(KafkaOptions.SCRAM);
     }
 
     /**
-     * Lets clients on {@code CLIENT} log in by SASL/PLAIN, beside {@link #scram} or alone. Clients send the password
-     * itself, so encrypt the listener too. Brokers read the passwords when they start.
+     * Enables SASL/PLAIN authentication on {@code CLIENT} and {@code EXTERNAL}, alone or together with {@link #scram}.
+     * Clients send the password in clear text, so also enable {@link #clientTls}. Brokers read the passwords at startup.
      *
-     * @param secret an existing one; the keys are the names of the users, the values their passwords, in ASCII
-     * @param users at least one
+     * @param secret an existing Secret with one key per user name, whose value is the password in ASCII
+     * @param users at least one user name
      */
     public KafkaStack plain(String secret, String... users) {
         List<@Nullable Object> arguments = arguments(secret, users);
@@ -368,20 +381,20 @@ public final class KafkaStack extends StackBase<KafkaStack> {
         return record(KafkaOptions.PLAIN, plain, arguments.toArray());
     }
 
-    /** Undoes {@link #plain}, and what {@link #takesOver} says of it. */
+    /** Undoes {@link #plain}, including the default that {@link #takesOver} sets. */
     public KafkaStack withoutPlain() {
         return record(KafkaOptions.PLAIN.called("withoutPlain"), KafkaOptions.Plain.NONE);
     }
 
     /**
-     * Requires a user and a password between nodes, by SASL/PLAIN: from brokers on {@code INTERNAL}, and from all nodes
-     * on {@code CONTROLLER}. With {@link #internalTls}, brokers need both a certificate and the password.
+     * Requires SASL/PLAIN authentication between Kafka nodes, on the listeners {@code INTERNAL} and {@code CONTROLLER}.
+     * With {@link #internalTls}, brokers need both a certificate and the password.
      *
-     * <p>Decide before the first apply: while a rolling restart changes the protocol, old and new nodes cannot reach each
-     * other.
+     * <p>Decide before the first apply: during a rolling restart that changes the protocol, old and new nodes cannot
+     * connect. The {@code CONTROLLER} listener is never encrypted, so its password is sent in clear text.
      *
-     * @param secret an existing one, with the keys {@code inter-broker-password} and {@code controller-password}; letters
-     *     and digits only
+     * @param secret an existing Secret with the keys {@code inter-broker-password} and {@code controller-password}; the
+     *     passwords may contain only letters and digits
      */
     public KafkaStack memberPasswords(String secret) {
         return record(
@@ -390,7 +403,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
                 secret);
     }
 
-    /** Undoes {@link #memberPasswords}, and what {@link #takesOver} says of it. */
+    /** Undoes {@link #memberPasswords}, including the default that {@link #takesOver} sets. */
     public KafkaStack withoutMemberPasswords() {
         return record(
                 KafkaOptions.MEMBER_PASSWORDS.called("withoutMemberPasswords"), KafkaOptions.MemberPasswords.NONE);
@@ -408,8 +421,8 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * The DNS names that the certificate of the brokers needs: a wildcard for all brokers, and the client Service. The
-     * certificate stays valid when the number of brokers changes.
+     * Returns the DNS names (SANs) that the brokers' certificate needs: a wildcard for all brokers, and the client Service.
+     * The certificate stays valid when you scale the brokers.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -418,7 +431,8 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * The address that clients in the cluster connect to: {@code kafka.production.svc.cluster.local:9092}.
+     * Returns {@code bootstrap.servers} for clients in the Kubernetes cluster:
+     * {@code kafka.production.svc.cluster.local:9092}.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -429,11 +443,11 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     /**
-     * The address that clients outside of the Kubernetes cluster connect to first:
-     * {@code kafka-bootstrap.example.com:9094}. These names are not in the cluster's DNS, so {@link #dns()} does not list
+     * Returns {@code bootstrap.servers} for clients outside the Kubernetes cluster:
+     * {@code kafka-bootstrap.example.com:9094}. External names are not in the cluster DNS, so {@link #dns()} does not list
      * them.
      *
-     * @throws InvalidStackException if there is a finding of severity error, or no way in from outside
+     * @throws InvalidStackException if there is a finding of severity error, or the stack has no external access
      */
     public String externalBootstrapServers() {
         Settings settings = settings();
@@ -442,13 +456,13 @@ public final class KafkaStack extends StackBase<KafkaStack> {
             throw new InvalidStackException(List.of(settings.finding(
                     ExternalChecks.MISSING,
                     null,
-                    "nothing lets clients outside reach the brokers",
+                    "the stack has no external access",
                     "call .external(ExternalAccess.loadBalancers(\"kafka-{id}.example.com\"))")));
         }
         return external.bootstrap();
     }
 
-    /** Adds an environment variable. The text of {@code EXTRA_ARGS} comes behind the server's own arguments for its JVM. */
+    /** Adds an environment variable. A value for {@code EXTRA_ARGS} is appended to the JVM arguments that the stack sets. */
     @Override
     public KafkaStack env(String name, String value) {
         return KafkaEnvironment.SERVER_ARGUMENTS.equals(name)

@@ -5,22 +5,22 @@ import dev.statefulstack.rules.ServerSettings;
 import dev.statefulstack.rules.ServerSettings.Remark;
 import org.jspecify.annotations.Nullable;
 
-/** What the server knows of lines of {@code server.properties}. Read when the first line of a user's own is looked at. */
+/** Validates {@code server.properties} keys and values against Kafka's known settings. Loaded on first use. */
 final class KnownKeys {
     private static final ServerSettings ALL = new ServerSettings("Kafka", Severity.WARNING, "kafka", "more-kafka");
 
-    /** After the name of a mechanism. */
+    /** The prefix of keys that can follow a SASL mechanism's name. */
     private static final String SASL = "sasl.";
 
-    /** Likewise. Source: Apache Kafka documentation, connections.max.reauth.ms. */
+    /** Can also follow a mechanism's name. Source: Apache Kafka documentation, connections.max.reauth.ms. */
     private static final String REAUTHENTICATION = "connections.max.reauth.ms";
 
     private KnownKeys() {}
 
     /**
-     * What is wrong with the name of a setting; null where the server knows it.
+     * The problem with a setting's name; null if Kafka has that setting.
      *
-     * @param written the key, or the variable that becomes it
+     * @param written the key or variable name as the user wrote it
      */
     static @Nullable Remark name(String key, String written, @Nullable KafkaImage image) {
         String own = ofServer(key);
@@ -34,9 +34,9 @@ final class KnownKeys {
     }
 
     /**
-     * What is wrong with the value of a setting; null where it is no secret.
+     * The problem with a secret written as plain text; null if the value is not a secret.
      *
-     * @param value null where it comes from elsewhere
+     * @param value null if it comes from a Secret or another reference
      */
     static @Nullable Remark value(String key, String written, @Nullable String value, String instead) {
         String own = ofServer(key);
@@ -45,9 +45,9 @@ final class KnownKeys {
     }
 
     /**
-     * What is wrong with the type of a value; null where the server may accept it.
+     * The problem with a value's type; null if Kafka may accept the value.
      *
-     * @param value null where it comes from elsewhere
+     * @param value null if it comes from a Secret or another reference
      */
     static @Nullable Remark type(String key, String written, @Nullable String value, @Nullable KafkaImage image) {
         if (value == null || value.isBlank() || value.strip().lines().count() > 1) {
@@ -64,12 +64,12 @@ final class KnownKeys {
         return "call .envFromSecret(\"" + KafkaConfig.variable(key) + "\", \"my-secret\", \"my-key\")";
     }
 
-    /** Whether options of a login module have a secret: its password, or those of users. */
+    /** Whether a JAAS configuration contains a password or another secret. */
     private static boolean holdsPassword(String modules) {
         return modules.contains("assword") || modules.contains("user_") || modules.contains("ecret");
     }
 
-    /** The key without what makes it one of a listener, and of a mechanism there. Source: KIP-103, KIP-86. */
+    /** The key without its listener and SASL mechanism prefixes. Source: KIP-103, KIP-86. */
     private static String ofServer(String key) {
         if (!key.startsWith(Listener.CONFIG)) {
             return key;

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
-/** How nodes start, are probed and stop in the finished manifests. */
+/** Checks the start order, probes and shutdown of Kafka pods in manifests. */
 final class LifecycleCheck implements Check {
     private static final Rule ORDERED = Rule.error(
             "kafka-ordered-start",
-            "the first node becomes ready only when a majority votes, but the second one starts only when the first"
-                    + " is ready",
-            "Kafka 3.6.1 to 4.4.0, tried");
+            "the first pod becomes ready only when the KRaft quorum has a majority, but the second pod starts only when"
+                    + " the first is ready",
+            "tested on Kafka 3.6.1 to 4.4.0");
     private static final Rule IMPATIENT = Rule.error(
             "kafka-liveness-without-startup",
-            "the port opens only after the logs are recovered; a node that is killed before must recover even more",
+            "the port opens only after log recovery; a broker that is killed earlier has to recover again",
             "strimzi/strimzi-kafka-operator issue 5263; strimzi/proposals pull request 83");
     private static final Rule LIVENESS_TOOL = Rule.error(
             "kafka-liveness-runs-tool",
-            "the tool also needs other brokers and DNS, so their failure kills a healthy node",
+            "the tool also depends on other brokers and on DNS, so their failure restarts a healthy broker",
             "helm/charts issue 2682");
     private static final Rule TOOL = Rule.warning(
             "kafka-probe-runs-tool",
@@ -32,13 +32,12 @@ final class LifecycleCheck implements Check {
                     "the tool loads the same agent or opens the same JMX port as the server, and fails: address"
                             + " already in use",
                     "bitnami/charts issues 1522, 12917 and 24709")
-            .fixInJava("ask a port through tcpSocket; an agent that is loaded by .metrics(KafkaMetrics.agent(image,"
-                    + " jar)) is"
-                    + " seen by no tool");
+            .fixInJava("use a tcpSocket probe; the tools do not load an agent that is added with"
+                    + " .metrics(KafkaMetrics.agent(image, jar))");
     private static final Rule GRACE = Rule.warning(
             "kafka-grace-too-short",
-            "a broker first hands over its partitions; if it is killed earlier, it must recover its logs at the"
-                    + " next start",
+            "a controlled shutdown first moves partition leadership; a broker that is killed earlier must recover its"
+                    + " logs at the next start",
             "Apache Kafka documentation: controlled.shutdown.enable");
 
     private static final int LEAST_GRACE = 60;
@@ -47,7 +46,7 @@ final class LifecycleCheck implements Check {
 
     private static final String LIVENESS = "livenessProbe";
 
-    /** Tools that Confluent's image has without the ending {@code .sh}. */
+    /** Tool names in Confluent's image, which have no {@code .sh} suffix. */
     private static final List<String> TOOLS = List.of(
             "kafka-topics",
             "kafka-broker-api-versions",
@@ -72,7 +71,7 @@ final class LifecycleCheck implements Check {
         }
     }
 
-    /** Nodes that only vote listen without a majority, so they may start one after the other. */
+    /** Dedicated controllers open their port without a quorum, so they may start in order. */
     private static void start(Server server) {
         boolean waits = server.isBroker() && server.isController() && server.replicas() > 1;
         String policy = Nodes.text(server.set().document().root(), "spec", "podManagementPolicy");
@@ -80,7 +79,7 @@ final class LifecycleCheck implements Check {
             server.reportSet(
                     ORDERED,
                     "spec.podManagementPolicy",
-                    server.replicas() + " nodes start one after the other",
+                    server.replicas() + " pods start one after the other",
                     "set podManagementPolicy: Parallel");
         }
     }
@@ -91,8 +90,8 @@ final class LifecycleCheck implements Check {
             server.report(
                     IMPATIENT,
                     LIVENESS,
-                    "the liveness probe asks the port " + port + ", and there is no startup probe",
-                    "add a startupProbe that waits for a recovery: the same port, periodSeconds: 10,"
+                    "the liveness probe checks the port " + port + ", and there is no startup probe",
+                    "add a startupProbe that allows for log recovery: the same port, periodSeconds: 10,"
                             + " failureThreshold: 180");
         }
     }
@@ -107,14 +106,14 @@ final class LifecycleCheck implements Check {
                 probe.equals(LIVENESS) ? LIVENESS_TOOL : TOOL,
                 probe,
                 "the probe runs " + tool,
-                "ask a port through tcpSocket");
+                "use a tcpSocket probe");
         String agent = agent(server);
         if (agent != null) {
             server.report(
                     INHERITED,
                     probe,
-                    "the probe runs " + tool + ", which finds " + agent + " in its environment",
-                    "ask a port through tcpSocket, or load the agent through EXTRA_ARGS, which tools don't see");
+                    "the probe runs " + tool + ", which inherits " + agent + " from the container",
+                    "use a tcpSocket probe, or load the agent through EXTRA_ARGS, which the tools ignore");
         }
     }
 
@@ -130,7 +129,7 @@ final class LifecycleCheck implements Check {
         return null;
     }
 
-    /** What tools would take over from the server; null where there is nothing. */
+    /** The JMX or agent setting that CLI tools would inherit from the server, or null. */
     private static @Nullable String agent(Server server) {
         if (server.variable("JMX_PORT") != null) {
             return "JMX_PORT";

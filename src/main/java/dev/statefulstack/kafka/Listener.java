@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket that nodes listen on, under the name that settings know it by.
+ * A Kafka listener with its port and security settings.
  *
- * <p>Names say who connects, never the protocol: where one ends in {@code SSL} or holds {@code SASL_}, the images ask
- * for keystore files with passwords, which PEM files do not have. Source: the scripts {@code configure} of apache/kafka
+ * <p>Names describe who connects, never the protocol: if a name ends in {@code SSL} or contains {@code SASL_}, the images
+ * require password-protected keystore files instead of PEM. Source: the scripts {@code configure} of apache/kafka
  * and confluentinc/kafka-images.
  */
 record Listener(String name, Port port, Security security) {
@@ -28,31 +28,31 @@ record Listener(String name, Port port, Security security) {
     static final String INTERNAL = "INTERNAL";
     static final String CONTROLLER = "CONTROLLER";
 
-    /** Before the name in keys that are about one listener. */
+    /** The prefix of per-listener keys. */
     static final String CONFIG = "listener.name.";
 
-    /** Names of listeners that are there or will be, and what other ports are called. */
+    /** The names of built-in listeners and of other ports. */
     static final List<String> RESERVED = List.of(CLIENT, INTERNAL, CONTROLLER, External.LISTENER, "KAFKA", "METRICS");
 
-    /** Outside of the directories of all images: Confluent's has /etc/kafka as scratch space. */
+    /** Outside every image's own directories: /etc/kafka is an emptyDir for Confluent's image. */
     private static final String TLS = "/etc/statefulstack/tls/";
 
-    /** The beginning of a reference to a file. Source: KIP-297. */
+    /** The prefix of a config provider's file reference. Source: KIP-297. */
     private static final String FILE = "${dir:";
 
     /**
-     * What protects a listener.
+     * A listener's encryption and authentication.
      *
-     * @param secret holds certificate and key, or null for plaintext
-     * @param mutual whether the other side shows a certificate too
-     * @param sasl how the other side logs in, or null where it does not
+     * @param secret the TLS Secret, or null for plaintext
+     * @param mutual whether clients must present a certificate
+     * @param sasl the SASL settings, or null without SASL
      */
     record Security(
             @Nullable String secret,
             boolean mutual,
             @Nullable Sasl sasl) {}
 
-    /** All of a cluster: those for clients first, and of these the one that they bootstrap through. */
+    /** All listeners of a stack, starting with {@code CLIENT}. */
     static List<Listener> all(Settings settings) {
         Options options = settings.options();
         List<Listener> all = new ArrayList<>();
@@ -62,7 +62,7 @@ record Listener(String name, Port port, Security security) {
                 Passwords.ofClients(settings));
         all.add(new Listener(
                 CLIENT, port("kafka", options.get(KafkaOptions.CLIENT_PORT), Port.Role.CLIENT), ofClients));
-        // By name, so that the order of calls does not roll the pods.
+        // Sorted by name, so that reordering calls does not restart the pods.
         Map<String, KafkaOptions.Extra> extras = new TreeMap<>();
         for (KafkaOptions.Extra extra : options.values(KafkaOptions.LISTENER)) {
             extras.put(extra.name(), extra);
@@ -73,13 +73,13 @@ record Listener(String name, Port port, Security security) {
                     port(lowerCase(extra.name()), extra.port(), Port.Role.CLIENT),
                     new Security(extra.secret(), false, null)));
         }
-        // Whoever speaks on it is taken for a broker, so with TLS it has to show a certificate.
+        // Any client of this listener is trusted as a broker, so TLS is always mutual.
         all.add(new Listener(
                 INTERNAL,
                 port("internal", options.get(KafkaOptions.INTERNAL_PORT), Port.Role.PEER),
                 new Security(options.find(KafkaOptions.INTERNAL_TLS), true, Passwords.ofBrokers(settings))));
         if (options.find(KafkaOptions.EXTERNAL) != null) {
-            // Clients outside are no less to be protected from than those inside.
+            // External clients need at least the same security as internal ones.
             all.add(new Listener(External.LISTENER, External.port(options.get(KafkaOptions.EXTERNAL_PORT)), ofClients));
         }
         all.add(new Listener(
@@ -118,11 +118,11 @@ record Listener(String name, Port port, Security security) {
     String protectedBy() {
         return switch (name) {
             case CLIENT, External.LISTENER ->
-                "call .clientTls(secret) to encrypt, .scram(secret, users...) to ask for users";
+                "call .clientTls(secret) for TLS, or .scram(secret, users...) for SASL authentication";
             case INTERNAL ->
-                "call .internalTls(secret): brokers show certificates to each other; or .memberPasswords(secret)";
+                "call .internalTls(secret) for mTLS between brokers, or .memberPasswords(secret) for SASL";
             case CONTROLLER ->
-                "leave it out: the quorum is plaintext, and .memberPasswords(secret) asks its members for users";
+                "remove it: the controller listener is never encrypted; .memberPasswords(secret) adds SASL authentication";
             default -> "call .listener(\"" + name + "\", " + port.number() + ", secret) to encrypt";
         };
     }
@@ -133,7 +133,7 @@ record Listener(String name, Port port, Security security) {
                 protocol(),
                 security.secret(),
                 asksForUsers() ? Passwords.users(settings) : null,
-                protectedBy() + (isStandard() ? "" : "; only the port 'kafka' asks for users"));
+                protectedBy() + (isStandard() ? "" : "; only the port 'kafka' supports SASL authentication"));
     }
 
     String protocol() {
@@ -142,8 +142,8 @@ record Listener(String name, Port port, Security security) {
     }
 
     /**
-     * What the listener needs in {@code server.properties}: keys and certificates as PEM, read by the server itself, so
-     * that neither a password nor a conversion is needed. Source: KIP-651, KIP-421; Kafka 3.6.1 to 4.4.0, tried.
+     * The listener's {@code server.properties} settings. Kafka reads keys and certificates directly as PEM, which needs
+     * no password and no keystore conversion. Source: KIP-651, KIP-421; tested on Kafka 3.6.1 to 4.4.0.
      */
     Map<String, String> config() {
         Map<String, String> config = new LinkedHashMap<>();
@@ -156,7 +156,7 @@ record Listener(String name, Port port, Security security) {
         return config;
     }
 
-    /** What members need as clients of the listener: the same certificate, the issuer and the same user. */
+    /** The client configuration for the stack's own pods: the same certificate, CA and SASL user as the server. */
     Map<String, String> peerConfig() {
         Map<String, String> config = new LinkedHashMap<>();
         config.put("security.protocol", protocol());
@@ -169,7 +169,7 @@ record Listener(String name, Port port, Security security) {
         return config;
     }
 
-    /** Lets values refer to files. Every listener says the same of it. */
+    /** Enables the config provider that resolves file references. Every listener adds the same entries. */
     static void addFileProvider(Map<String, String> config) {
         config.put("config.providers", "dir");
         config.put("config.providers.dir.class", "org.apache.kafka.common.config.provider.DirectoryConfigProvider");
@@ -182,7 +182,7 @@ record Listener(String name, Port port, Security security) {
         config.put(ssl + "keystore.key", file("tls.key"));
         config.put(ssl + "keystore.certificate.chain", file("tls.crt"));
         if (security.mutual()) {
-            // Others never need an issuer, and public ones leave ca.crt out of the Secret.
+            // Only mTLS needs a truststore, and public issuers omit ca.crt from the Secret.
             config.put(ssl + "truststore.type", "PEM");
             config.put(ssl + "truststore.certificates", file("ca.crt"));
             if (!prefix.isEmpty()) {
@@ -190,13 +190,13 @@ record Listener(String name, Port port, Security security) {
             }
         }
         if (!prefix.isEmpty()) {
-            // A renewed certificate may have other names: a broker more outside, for instance. Source: KIP-978.
+            // A renewed certificate may have different names, such as another external broker. Source: KIP-978.
             config.put(ssl + "allow.dn.changes", "true");
             config.put(ssl + "allow.san.changes", "true");
         }
     }
 
-    /** The Secrets that it needs, as directories. */
+    /** The Secrets to mount. */
     List<Storage.Files> files() {
         List<Storage.Files> files = new ArrayList<>();
         if (security.secret() != null) {
@@ -210,7 +210,7 @@ record Listener(String name, Port port, Security security) {
     }
 
     /**
-     * What the certificate needs. Kafka reads keys as PKCS#8 only. Source: KIP-651; Kafka 3.9.1, tried with another.
+     * The certificate's requirements. Kafka reads only PKCS#8 keys. Source: KIP-651; tested on Kafka 3.9.1.
      */
     Set<Certificate.Need> certificateNeeds() {
         Set<Certificate.Need> needs = EnumSet.of(Certificate.Need.PKCS8);
@@ -232,7 +232,7 @@ record Listener(String name, Port port, Security security) {
         return file(directory(), key);
     }
 
-    /** What stands for the text of a file. */
+    /** A config provider reference to a file's content. */
     static String file(String directory, String key) {
         return FILE + directory + ":" + key + "}";
     }

@@ -7,10 +7,10 @@ import java.util.Locale;
 /**
  * An item of {@code listeners} or {@code advertised.listeners}: {@code CLIENT://host:9092}.
  *
- * @param port as it is written: it may hold a reference
+ * @param port as written, which may include a variable reference
  */
 record ListenerAddress(String name, String host, String port) {
-    /** Those of the items that are written like one. */
+    /** Parses the items, and skips malformed ones. */
     static List<ListenerAddress> in(List<String> items) {
         List<ListenerAddress> listeners = new ArrayList<>();
         for (String item : items) {
@@ -26,7 +26,7 @@ record ListenerAddress(String name, String host, String port) {
         return listeners;
     }
 
-    /** Whether something in the address differs from pod to pod, or is not known here. */
+    /** Whether the address contains a variable reference. */
     boolean hasReference() {
         return host.contains("$") || port.contains("$");
     }
@@ -37,7 +37,7 @@ record ListenerAddress(String name, String host, String port) {
         return labels.contains(".svc.") || (host.indexOf('.') < 0 && !isReference());
     }
 
-    /** Whether the host listens or answers on this machine only, or everywhere. */
+    /** Whether the host is empty, a loopback address or a wildcard address. */
     boolean isNoAddress() {
         return List.of("", "0.0.0.0", "::", "[::]", "localhost", "127.0.0.1", "[::1]")
                 .contains(host);

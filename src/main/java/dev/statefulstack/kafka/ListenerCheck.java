@@ -12,34 +12,34 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Where nodes listen and what they tell others to call, in the finished manifests. */
+/** Checks {@code listeners} and {@code advertised.listeners} in manifests. */
 final class ListenerCheck implements Check {
     private static final String CONFIG = "Kafka's own checks in kafka.server.KafkaConfig";
 
     private static final Rule NOT_OWN = Rule.error(
             "kafka-advertised-not-own",
-            "clients connect to the address that each node advertises; if it is not the node's own address, they"
-                    + " reach the wrong node or none",
+            "clients connect to the address that each broker advertises; if it is not that broker's own address, they"
+                    + " reach the wrong broker or none",
             "bitnami/charts issues 5483 and 28536");
     private static final Rule PORT = Rule.error(
             "kafka-advertised-port",
-            "the name of a pod leads directly to the pod, so the port is not translated",
+            "a pod's DNS name resolves directly to the pod, so no Service translates the port",
             "Kubernetes DNS specification; bitnami/charts pull request 3209");
     private static final Rule TWICE = Rule.error(
             "kafka-listener-address-twice",
             "the server does not start with two listeners on one port; with two equal advertised addresses it"
                     + " starts, and clients of one listener reach the other",
-            CONFIG + "; Kafka 3.6.1 to 4.4.0, tried");
+            CONFIG + "; tested on Kafka 3.6.1 to 4.4.0");
     private static final Rule CONTROLLER = Rule.error(
             "kafka-controller-advertised",
-            "the images refuse to start a controller that advertises a listener, and Kafka below 3.9 refuses any"
-                    + " node that advertises the controller listener",
+            "the images do not start a dedicated controller that advertises a listener, and Kafka before 3.9 does not"
+                    + " start any node that advertises the controller listener",
             CONFIG + "; confluentinc/kafka-images kafka/include/etc/confluent/docker/configure");
     private static final Rule EMPTY = Rule.error(
             "kafka-advertised-empty",
-            "the image sets the variable to an empty text in every container, and Kafka does not start with an"
+            "the image sets the variable to an empty string in every container, and Kafka does not start with an"
                     + " empty list",
-            "confluentinc/kafka-images kafka/Dockerfile; Kafka 4.4.0, tried: 'advertised.listeners' must not be empty");
+            "confluentinc/kafka-images kafka/Dockerfile; tested on Kafka 4.4.0: 'advertised.listeners' must not be empty");
     private static final Rule UNMAPPED = Rule.error(
             "kafka-listener-unmapped",
             "the server does not start if a listener has no protocol",
@@ -49,12 +49,11 @@ final class ListenerCheck implements Check {
                     "the server does not start: only controllers may have the controller listener, and every"
                             + " advertised listener must be in listeners",
                     CONFIG + "; bitnami/containers issue 80579")
-            .fixInJava("leave the computed listeners, advertised ones and roles");
-
-    /** Listeners that need no entry where there is no map at all. Source: kafka.server.KafkaConfig. */
+            .fixInJava("keep the computed listeners, advertised listeners and roles");
+    /** Listener names that Kafka maps by default if there is no protocol map. Source: kafka.server.KafkaConfig. */
     private static final List<String> DEFAULT_PROTOCOLS = List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
 
-    /** The first version that takes a controller among the advertised listeners. */
+    /** The first version that accepts the controller listener in {@code advertised.listeners}. */
     private static final Version ADVERTISES_CONTROLLER = Version.of(3, 9, 0);
 
     @Override
@@ -67,7 +66,7 @@ final class ListenerCheck implements Check {
         }
     }
 
-    /** The listeners of one set. */
+    /** The listeners of one StatefulSet. */
     private static final class OfServer {
         private final Server server;
         private final List<ListenerAddress> listeners;
@@ -92,7 +91,7 @@ final class ListenerCheck implements Check {
                     add(
                             TWICE,
                             ConfigKey.LISTENERS,
-                            listener + " has the port of an earlier one",
+                            listener + " has the same port as an earlier listener",
                             "give each listener its own port");
                 }
             }
@@ -102,8 +101,8 @@ final class ListenerCheck implements Check {
                     add(
                             TWICE,
                             ConfigKey.ADVERTISED,
-                            listener + " has the address of an earlier one",
-                            "give each its own port");
+                            listener + " has the same address as an earlier listener",
+                            "give each listener its own port");
                 }
                 if (!controllers.contains(listener.name())) {
                     address(listener);
@@ -121,7 +120,7 @@ final class ListenerCheck implements Check {
                             controller + (listens ? " is in" : " is not in") + " listeners, and the node's role is "
                                     + server.setting(ConfigKey.ROLES),
                             listens
-                                    ? "take " + controller + " out of the listeners of brokers"
+                                    ? "remove " + controller + " from the brokers' listeners"
                                     : "add " + controller + "://:<port> to the listeners");
                 }
             }
@@ -130,8 +129,8 @@ final class ListenerCheck implements Check {
                 add(
                         ROLE,
                         ConfigKey.ADVERTISED,
-                        inner + " is between brokers and is not advertised",
-                        "advertise it too");
+                        inner + " is the inter-broker listener, but is not advertised",
+                        "add it to advertised.listeners");
             }
         }
 
@@ -146,12 +145,12 @@ final class ListenerCheck implements Check {
                             ConfigKey.ADVERTISED,
                             listener + " is advertised by " + server.setting(ConfigKey.ROLES) + " of Kafka "
                                     + (version == null ? "of an unknown version" : version),
-                            "leave it out: the quorum is found through its voters");
+                            "remove it: nodes find the controllers through controller.quorum.voters");
                 }
             }
         }
 
-        /** A command of the manifest's own that does not name the image's start may do anything, so nothing is said. */
+        /** Skips a custom command that does not run the image's start script, because its effect is unknown. */
         private void emptyOfImage() {
             KafkaImage image = server.image();
             Version version = image == null ? null : image.kafka();
@@ -169,8 +168,7 @@ final class ListenerCheck implements Check {
                 server.report(
                         EMPTY,
                         "command",
-                        "a node that only votes has " + variable + " from the image of Kafka " + version
-                                + ", and it is empty",
+                        "a dedicated controller inherits an empty " + variable + " from the image of Kafka " + version,
                         "start it with: bash -ec 'unset " + variable + "; exec " + run + "'");
             }
         }
@@ -201,7 +199,7 @@ final class ListenerCheck implements Check {
             }
         }
 
-        /** Else the controllers' listeners are of PLAINTEXT without being in the map. */
+        /** Whether a listener uses TLS or SASL. If none does, Kafka maps the controller listeners to PLAINTEXT by default. */
         private boolean usesSecurity() {
             for (ListenerAddress listener : listeners) {
                 if (DEFAULT_PROTOCOLS.contains(listener.name())
@@ -221,7 +219,7 @@ final class ListenerCheck implements Check {
                         listener.name() + " is advertised and is not in listeners",
                         "add it to listeners");
             } else if (listener.isNoAddress()) {
-                add(NOT_OWN, ConfigKey.ADVERTISED, listener + " is no address that others can call", fix(own));
+                add(NOT_OWN, ConfigKey.ADVERTISED, listener + " is not an address that clients can reach", fix(own));
             } else if (listener.isInCluster()) {
                 if (!isOwn(listener.host())) {
                     add(
@@ -240,8 +238,8 @@ final class ListenerCheck implements Check {
                 add(
                         NOT_OWN,
                         ConfigKey.ADVERTISED,
-                        listener + " is the same for all " + server.replicas() + " nodes",
-                        "give each node an address of its own, such as $(POD_NAME).example.com:9094");
+                        listener + " is the same for all " + server.replicas() + " brokers",
+                        "give each broker its own address, such as $(POD_NAME).example.com:9094");
             }
         }
 

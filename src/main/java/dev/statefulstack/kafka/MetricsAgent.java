@@ -7,16 +7,15 @@ import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /**
- * The agent in the server.
+ * The JMX exporter agent in the Kafka process.
  *
- * <p>It is loaded through {@code EXTRA_ARGS}: what stands in {@code KAFKA_OPTS} reaches every tool that is run in the
- * container, and each would open the agent's port again: address already in use. Source: bitnami/charts issues 1522 and
- * 24709.
+ * <p>It is loaded through {@code EXTRA_ARGS}, because every CLI tool in the container inherits {@code KAFKA_OPTS} and
+ * would fail to open the agent's port again. Source: bitnami/charts issues 1522 and 24709.
  */
 final class MetricsAgent {
     private MetricsAgent() {}
 
-    /** That of {@code .metrics}, else the one that {@code .monitoring} brings. */
+    /** The agent from {@code .metrics}, otherwise the default agent of {@code .monitoring}. */
     static JmxAgent of(Settings settings) {
         KafkaMetrics metrics = settings.options().find(KafkaOptions.METRICS);
         if (metrics == null) {
@@ -32,7 +31,7 @@ final class MetricsAgent {
                 rules == null ? Template.load("kafka/metrics.yaml").fill() : rules);
     }
 
-    /** What {@code .metrics} says of Prometheus. */
+    /** The scrape configuration from {@code .metrics}. */
     static List<Monitor> monitors(Settings settings) {
         KafkaMetrics metrics = settings.options().find(KafkaOptions.METRICS);
         return metrics == null

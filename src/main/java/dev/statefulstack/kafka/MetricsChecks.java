@@ -11,7 +11,7 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.Map;
 
-/** Looks for what keeps measurements from being collected, or the server from starting because of them. */
+/** Validates the options of {@link KafkaMetrics}. */
 final class MetricsChecks extends ChecksBase {
     private static final Rule AGENT = Rule.fatal(
             "kafka-metrics-agent-illegal",
@@ -24,14 +24,14 @@ final class MetricsChecks extends ChecksBase {
     private static final Rule RULES_EMPTY = Rule.fatal(
             "kafka-metrics-rules-empty",
             "without rules, the agent exports everything: 12,000 lines for an idle broker",
-            "jmx_exporter 1.0.1 with Kafka 4.4.0, tried");
+            "tested with jmx_exporter 1.0.1 and Kafka 4.4.0");
     private static final Rule RULES_OWN = Rule.warning(
-            "kafka-monitoring-own-rules", "an alert whose metric has another name never fires", "statefulstack");
+            "kafka-monitoring-own-rules", "an alert never fires if custom rules rename its metric", "statefulstack");
     private static final Rule RULES_TEXT =
-            Rule.fatal("kafka-metrics-rules-illegal", "no YAML file can hold it", "YAML 1.2, 5.1 Character Set");
+            Rule.fatal("kafka-metrics-rules-illegal", "YAML cannot represent this character", "YAML 1.2, 5.1 Character Set");
     private static final Rule LABEL = Rule.fatal(
             "kafka-metrics-label-illegal",
-            "the API server refuses it",
+            "the API server rejects invalid labels",
             "apimachinery pkg/util/validation/validation.go");
 
     private final Setting<KafkaMetrics> setting;
@@ -53,7 +53,7 @@ final class MetricsChecks extends ChecksBase {
             add(
                     AGENT,
                     "'" + metrics.agent() + "' is not the path of a jar file",
-                    "write an absolute one of letters, digits, '-', '_', '+' and '.', such as"
+                    "use an absolute path of letters, digits, '-', '_', '+' and '.', such as"
                             + " \"/opt/jmx_prometheus_javaagent.jar\"");
         }
         if (metrics.rules() != null) {
@@ -61,8 +61,8 @@ final class MetricsChecks extends ChecksBase {
             if (settings.monitoring() != null) {
                 add(
                         RULES_OWN,
-                        "alerts and panels need the names that the default rules give",
-                        "leave .rules(...) out, or keep those names and .allow this");
+                        "alerts and dashboard panels need the metric names of the default rules",
+                        "remove .rules(...), or keep those names and .allow this finding");
             }
         }
         for (String namespace : metrics.scrapers()) {
@@ -70,14 +70,14 @@ final class MetricsChecks extends ChecksBase {
                 add(
                         NameRules.ILLEGAL,
                         "'" + namespace + "' is not a valid namespace",
-                        "write the one that Prometheus runs in, such as \"monitoring\"");
+                        "use the namespace of Prometheus, such as \"monitoring\"");
             }
         }
         if (!metrics.scrapers().isEmpty() && !settings.hasNetworkPolicies()) {
             unread(
                     setting,
-                    "without network policies everybody reaches the port",
-                    "leave .scrapedFrom(...) or .withoutNetworkPolicy() out");
+                    "without a NetworkPolicy, every pod can reach the port",
+                    "remove .scrapedFrom(...) or .withoutNetworkPolicy()");
         }
         if (metrics.monitorLabels() != null) {
             labels(metrics.monitorLabels());
@@ -86,9 +86,9 @@ final class MetricsChecks extends ChecksBase {
 
     private void rules(String text) {
         if (text.isBlank()) {
-            add(RULES_EMPTY, "the text is empty", "leave .rules(...) out for rules that fit most dashboards");
+            add(RULES_EMPTY, "the rules are empty", "remove .rules(...) to use the default rules, which fit most dashboards");
         } else if (!Names.isUnicode(text) || text.indexOf('\0') >= 0) {
-            add(RULES_TEXT, "a text holds half of a surrogate pair or a NUL", "remove the broken character");
+            add(RULES_TEXT, "the rules contain half of a surrogate pair or a NUL", "remove the broken character");
         } else if (SizeRules.bytes(text) > SizeRules.MOST) {
             add(SizeRules.CONFIG_MAP, "the rules have " + SizeRules.bytes(text) + " bytes", "use fewer rules");
         }
@@ -101,15 +101,15 @@ final class MetricsChecks extends ChecksBase {
         } else if (image.digest() == null && (image.tag() == null || image.tag().equals("latest"))) {
             add(
                     UNPINNED,
-                    "'" + text + "' can be another image tomorrow",
-                    "name it with a tag that stays, or with its digest");
+                    "'" + text + "' is not pinned to a version",
+                    "use a version tag or a digest");
         }
     }
 
     private void labels(Map<String, String> labels) {
         for (Map.Entry<String, String> label : labels.entrySet()) {
             if (!Names.isQualifiedName(label.getKey())) {
-                add(LABEL, "'" + label.getKey() + "' is not a valid label key", "write one such as release");
+                add(LABEL, "'" + label.getKey() + "' is not a valid label key", "use a key such as release");
             } else if (!Names.isLabelValue(label.getValue())) {
                 add(
                         LABEL,
@@ -119,7 +119,7 @@ final class MetricsChecks extends ChecksBase {
         }
     }
 
-    /** What neither a shell nor the JVM takes for more than a path. */
+    /** Whether the path is a jar path without characters that are special to a shell or the JVM. */
     private static boolean isJar(String path) {
         return Names.holdsOnly(path, "/-_+.") && path.startsWith("/") && path.endsWith(".jar") && !path.contains("..");
     }

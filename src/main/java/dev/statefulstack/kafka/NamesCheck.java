@@ -10,35 +10,35 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Names that nodes call each other by, and names of Services that get in the way, in the finished manifests. */
+/** Checks the DNS names of Kafka nodes, and Service names that collide with Kafka's variables, in manifests. */
 final class NamesCheck implements Check {
     private static final Rule SERVICE_LINKS = Rule.error(
                     "kafka-service-links",
-                    "Kubernetes adds variables for every Service to each pod; the image reads some of them as"
-                            + " settings and stops",
+                    "Kubernetes injects environment variables for every Service into each pod; the image reads some of"
+                            + " them as settings and exits",
                     "confluentinc/cp-docker-images issue 388; helm/charts issue 5089")
             .replacing("service-link-collision");
     private static final Rule SERVICE_LINKS_READ = Rule.info(
             "kafka-service-links-read",
-            "Kubernetes adds variables for every Service to each pod, and the image writes them into server.properties",
+            "Kubernetes injects environment variables for every Service into each pod, and the image writes them into"
+                    + " server.properties",
             "apache/kafka class kafka.docker.KafkaDockerWrapper");
     private static final Rule UNPUBLISHED = Rule.error(
                     "kafka-voters-not-published",
-                    "voters look for each other before any of them is ready, and the names of pods that are not"
-                            + " ready do not resolve",
+                    "controllers must connect to each other before any of them is ready, and the DNS names of pods that"
+                            + " are not ready do not resolve",
                     "bitnami/charts issues 17715 and 17797; IBM/kraft-mode-kafka-on-kubernetes issue 3")
             .replacing("headless-missing-publish-not-ready");
     private static final Rule DOMAINS = Rule.error(
                     "kafka-cluster-domains-mixed",
-                    "a cluster has only one domain, so names with another one never resolve",
+                    "a Kubernetes cluster has only one DNS domain, so names in another domain never resolve",
                     "bitnami/charts issue 7053")
             .replacing("peer-cluster-domain-mixed")
-            .fixInJava("call .clusterDomain(name), which is in every name");
-
-    /** What both images' script "launch" takes for the port of JMX. */
+            .fixInJava("call .clusterDomain(name), which applies to every DNS name");
+    /** The variable that both images' script "launch" reads as the JMX port. */
     private static final String JMX_PORT = "KAFKA_JMX_PORT";
 
-    /** Keys with full names of nodes. */
+    /** Keys whose values contain fully qualified pod names. */
     private static final List<ConfigKey> WITH_NAMES = List.of(ConfigKey.VOTERS, ConfigKey.ADVERTISED);
 
     @Override
@@ -60,7 +60,7 @@ final class NamesCheck implements Check {
     private static void check(Server server, Document service) {
         boolean headless = Nodes.text(service.root(), "spec", "clusterIP").equals("None");
         boolean linked = !server.podText("enableServiceLinks").equals("false");
-        // A headless Service has no address, so it gives no variables.
+        // A headless Service has no cluster IP, so Kubernetes injects no variables for it.
         if (linked && !headless) {
             links(server, service.name());
         }
@@ -109,7 +109,7 @@ final class NamesCheck implements Check {
                             DOMAINS,
                             key,
                             "the domains are " + String.join(" and ", domains),
-                            "write the cluster's own domain in all names; kubelet's clusterDomain tells it");
+                            "use the Kubernetes cluster's domain in all names: the kubelet's clusterDomain");
                 }
             }
         }

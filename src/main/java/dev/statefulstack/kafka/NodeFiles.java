@@ -13,24 +13,23 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Files that all nodes have, in one ConfigMap.
+ * The ConfigMap with the logging configuration and the preStop script of all nodes.
  *
- * <p>The server logs to the console only. The files of Apache's image are never deleted, and the kubelet evicts a broker
- * whose scratch directory is over its limit, without asking a disruption budget. Confluent's image logs to the console by
- * itself. Source: apache/kafka config/log4j2.yaml; kubernetes issue 116986.
+ * <p>The server logs to the console only. Apache's image never deletes its log files, and the kubelet evicts a pod whose
+ * emptyDir exceeds its limit, regardless of the PodDisruptionBudget. Confluent's image logs to the console by default.
+ * Source: apache/kafka config/log4j2.yaml; kubernetes issue 116986.
  *
- * <p>Before a node stops, it waits until the replicas of others have caught up, so that a rolling restart or the drain of a
- * Kubernetes node leaves no partition without enough replicas. Source: three nodes of Kafka 4.4.0, tried; strimzi issues
- * 2941 and 3749.
+ * <p>The preStop hook waits until the other brokers' replicas are in sync, so that a rolling restart or a node drain takes
+ * no partition below its minimum ISR. Source: tested on three nodes of Kafka 4.4.0; strimzi issues 2941 and 3749.
  */
 record NodeFiles(Settings settings, KafkaImage image) {
-    /** Seconds from the request to stop to the kill. The cluster autoscaler grants no more by default. */
+    /** The termination grace period in seconds. The cluster autoscaler allows no more by default. */
     private static final int GRACE = 600;
 
-    /** What is left for the server itself, which hands over its partitions. */
+    /** Seconds of the grace period that are reserved for Kafka's controlled shutdown. */
     private static final int FOR_THE_SERVER = 120;
 
-    /** Seconds that a node must have been ready before the next one is replaced; that one waits by itself, too. */
+    /** {@code minReadySeconds}. It can be short, because the next pod's preStop hook also waits. */
     static final int MIN_READY = GRACE / 20;
 
     private static final String BEFORE_STOP = "before-stop.sh";
@@ -42,7 +41,7 @@ record NodeFiles(Settings settings, KafkaImage image) {
         return new Storage.Files("files", directory(), Storage.Files.Source.CONFIG_MAP, configMap());
     }
 
-    /** Apache's image looks for a configuration of the log in this directory, and for no other name of ours. */
+    /** Apache's image reads the logging configuration from this directory, and ignores our other files there. */
     private String directory() {
         return image.contract().logsToFiles() ? "/mnt/shared/config" : "/etc/statefulstack/files";
     }
@@ -53,7 +52,7 @@ record NodeFiles(Settings settings, KafkaImage image) {
             String log = Objects.requireNonNull(image.kafka()).isAtLeast(LOG4J2) ? "log4j2.yaml" : "log4j.properties";
             files.put(log, Template.load("kafka/" + log).fill());
         }
-        // The script is read when a node stops, and learns of more brokers without a restart.
+        // The script is read at shutdown, so it is left out of the checksum: adding brokers restarts no pod.
         files.put(BEFORE_STOP, "");
         Map<String, String> rolling = new TreeMap<>(files);
         files.put(BEFORE_STOP, beforeStop(serving));
@@ -89,12 +88,12 @@ record NodeFiles(Settings settings, KafkaImage image) {
         return serving.identity().idBase() > 0;
     }
 
-    /** Whether two sets have brokers, so that one of each can be asked to stop at the same time. */
+    /** Whether two StatefulSets have brokers, so that one pod of each can terminate at the same time. */
     private boolean hasMoreBrokers(NodeGroup serving) {
         return serving.kind() == NodeGroup.Kind.COMBINED && settings.options().find(KafkaOptions.MORE_BROKERS) != null;
     }
 
-    /** What a broker does when all replicas are in sync: one of the second set looks again, and lets the first go. */
+    /** The script's action when all replicas are in sync. An additional broker checks again, so that a combined node stops first. */
     private String inSync(NodeGroup serving) {
         return hasMoreBrokers(serving) ? """
                     { [[ $KAFKA_PROCESS_ROLES != broker ]] || ((++calm == 3)); } && break

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes of one kind: what becomes one StatefulSet. */
+/** Kafka nodes with the same roles, which become one StatefulSet. */
 record NodeGroup(
         Kind kind,
         Identity identity,
@@ -17,7 +17,7 @@ record NodeGroup(
         @Nullable JmxAgent metrics,
         Resources resources,
         Storage.Claim data) {
-    /** The value of {@code process.roles}, and what follows from it. */
+    /** The value of {@code process.roles}. */
     enum Kind {
         COMBINED("broker,controller"),
         CONTROLLER("controller"),
@@ -38,13 +38,13 @@ record NodeGroup(
             return this != CONTROLLER;
         }
 
-        /** Whether the nodes vote. */
+        /** Whether the nodes are voters in the KRaft quorum. */
         boolean isController() {
             return this != BROKER;
         }
     }
 
-    /** The listeners of such nodes, out of all that a cluster has. */
+    /** The listeners that nodes of this kind open. */
     static List<Listener> listenersOf(Kind kind, List<Listener> all) {
         List<Listener> listeners = new ArrayList<>();
         for (Listener listener : all) {
@@ -66,13 +66,13 @@ record NodeGroup(
         return ports;
     }
 
-    /** What they read and write, with the directories that the image writes to. */
+    /** The nodes' volumes: data, configuration, Secrets and the image's scratch directories. */
     Storage storage(KafkaImage image, Storage.Files common) {
         List<Storage.Files> files = new ArrayList<>();
         files.add(common);
         for (Listener listener : listeners) {
             for (Storage.Files file : listener.files()) {
-                // Listeners may have one Secret with passwords.
+                // Listeners may share a password Secret.
                 if (!files.contains(file)) {
                     files.add(file);
                 }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which listeners ask for users, and the Secrets with their passwords. */
+/** The SASL settings of each listener, and the Secrets with the passwords. */
 final class Passwords {
-    /** The keys of the Secret with the passwords of members, and the users. They are those of Bitnami's chart. */
+    /** The Secret keys for the brokers' and controllers' passwords, as in Bitnami's chart. */
     static final String BROKER_KEY = "inter-broker-password";
 
     static final String CONTROLLER_KEY = "controller-password";
@@ -34,7 +34,7 @@ final class Passwords {
         return Sasl.clients(plain, mechanisms, mount(same ? "members" : "clients", plain.secret()));
     }
 
-    /** Those who can log in as clients. With both kinds of passwords, SCRAM's never leaves the client. */
+    /** The client users. SCRAM wins if a user has both mechanisms, because it never sends the password. */
     static Map<String, ClientNeeds.User> users(Settings settings) {
         Map<String, ClientNeeds.User> users = new TreeMap<>();
         KafkaOptions.Plain plain = settings.options().find(KafkaOptions.PLAIN);
@@ -57,7 +57,7 @@ final class Passwords {
         return ofMembers(settings, "inter_broker_user", BROKER_KEY, "sasl.mechanism.inter.broker.protocol");
     }
 
-    /** Null where controllers ask for no password. */
+    /** Null if the controller listener has no SASL. */
     static @Nullable Sasl ofControllers(Settings settings) {
         return ofMembers(settings, "controller_user", CONTROLLER_KEY, "sasl.mechanism.controller.protocol");
     }

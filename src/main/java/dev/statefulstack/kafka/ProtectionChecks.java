@@ -11,37 +11,37 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Looks for what is wrong with listeners, and with who may use them. */
+/** Validates the options for listeners, TLS and SASL. */
 final class ProtectionChecks extends ChecksBase {
     private static final Rule LISTENER_NAME = Rule.fatal(
             "kafka-listener-name-illegal",
-            "settings carry the listener's name in lower case in the names of variables, and the images ask for"
-                    + " keystore files if the name contains a protocol",
+            "the listener name becomes part of environment variable names, and the images require keystore files"
+                    + " if it contains a protocol name",
             "apache/kafka and confluentinc/kafka-images, configure; kafka.docker.KafkaDockerWrapper");
     private static final Rule CERTIFICATES_WITHOUT_TLS = Rule.fatal(
             "kafka-client-certificates-without-tls",
-            "clients can show certificates only over TLS",
+            "client certificates (mTLS) need a TLS listener",
             "Apache Kafka documentation: ssl.client.auth");
     private static final Rule SCRAM_USER = Rule.fatal(
             "kafka-scram-user-illegal",
-            "the name is a key of the Secret and an argument of Kafka's tool",
+            "the user name is a key of the Secret and an argument of kafka-configs.sh",
             "apimachinery pkg/util/validation/validation.go IsConfigMapKey; kafka-configs.sh --entity-name");
     private static final Rule SCRAM_WITHOUT_TLS = Rule.warning(
             "kafka-scram-without-tls",
-            "anyone who records the connection can try passwords offline, and can read all data",
+            "anyone who captures the traffic can brute-force passwords offline, and can read all data",
             "Apache Kafka documentation, SASL/SCRAM: security considerations");
     private static final Rule PLAIN_USER = Rule.fatal(
             "kafka-plain-user-illegal",
-            "the name is a key of the Secret, and part of an option of Kafka's login module",
+            "the user name is a key of the Secret, and part of Kafka's JAAS configuration",
             "apimachinery pkg/util/validation/validation.go IsConfigMapKey; Apache Kafka documentation, SASL/PLAIN");
     private static final Rule PLAIN_WITHOUT_TLS = Rule.warning(
             "kafka-plain-without-tls",
-            "clients send the password itself, so anyone on the way can read it",
+            "SASL/PLAIN sends the password in clear text, so anyone on the network path can read it",
             "Apache Kafka documentation, SASL/PLAIN: use it with TLS");
     private static final Rule LISTENER_WITHOUT_USERS = Rule.warning(
             "kafka-listener-without-users",
-            "anyone who can reach the port of this listener needs no password, and without an authorizer can do"
-                    + " everything",
+            "this listener does not authenticate clients, so without ACLs anyone who can reach its port has full"
+                    + " access",
             "Apache Kafka documentation: listener.security.protocol.map");
 
     ProtectionChecks(Settings settings, Report report) {
@@ -92,8 +92,8 @@ final class ProtectionChecks extends ChecksBase {
             add(
                     LISTENER_WITHOUT_USERS,
                     listener,
-                    setting + " asks for users on CLIENT only",
-                    "let these clients come through CLIENT, or .allow(\"kafka-listener-without-users\", reason)");
+                    setting + " authenticates clients on CLIENT and EXTERNAL only",
+                    "move these clients to the listener CLIENT, or .allow(\"kafka-listener-without-users\", reason)");
         }
         unencrypted(SCRAM_WITHOUT_TLS, setting);
     }
@@ -119,7 +119,7 @@ final class ProtectionChecks extends ChecksBase {
 
     private void users(Rule rule, Setting<?> setting, List<String> users) {
         if (users.isEmpty()) {
-            add(rule, setting, "there is no user", "name one, such as \"alice\", after the Secret");
+            add(rule, setting, "there is no user", "add a user name, such as \"alice\", after the Secret");
         }
         Set<String> seen = new HashSet<>();
         for (String user : users) {
@@ -127,10 +127,10 @@ final class ProtectionChecks extends ChecksBase {
                 add(
                         rule,
                         setting,
-                        "'" + user + "' is not a valid name for a user",
+                        "'" + user + "' is not a valid user name",
                         "use up to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit");
             } else if (!seen.add(user)) {
-                add(rule, setting, "'" + user + "' appears twice", "name each user once");
+                add(rule, setting, "'" + user + "' appears twice", "list each user once");
             }
         }
     }
@@ -148,9 +148,9 @@ final class ProtectionChecks extends ChecksBase {
     private void listenerName(Setting<?> setting, String name) {
         String problem = null;
         if (!isListenerName(name)) {
-            problem = "'" + name + "' is not a valid name of a listener";
+            problem = "'" + name + "' is not a valid listener name";
         } else if (Listener.RESERVED.contains(name)) {
-            problem = "the name " + name + " is taken";
+            problem = "the name " + name + " is reserved";
         } else if (name.endsWith("SSL")) {
             problem = "'" + name + "' ends in SSL";
         }
@@ -160,13 +160,13 @@ final class ProtectionChecks extends ChecksBase {
                     setting,
                     problem,
                     "use 2 to " + Names.PORT
-                            + " capital letters, or digits behind them, that say who connects, such as ANALYTICS");
+                            + " upper-case letters or digits, starting with a letter, that describe the clients, such as ANALYTICS");
         }
     }
 
     /**
-     * Capital letters and digits, at least two of them, a letter first, and short enough for the name of a port. Kafka
-     * itself takes any name, such as {@code TLS1}. Source: apache/kafka SocketServerConfigs listenerListToEndPoints.
+     * At least two upper-case letters or digits, starting with a letter, and short enough for a port name. Kafka
+     * accepts any name, such as {@code TLS1}. Source: apache/kafka SocketServerConfigs listenerListToEndPoints.
      */
     private static boolean isListenerName(String name) {
         for (int i = 0; i < name.length(); i++) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Inventory;
@@ -14,69 +15,68 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Whether all nodes in the finished manifests are of one cluster and name the same voters, each of which is there. */
+/** Checks that all Kafka nodes in manifests have the same cluster id and voter list, and that every voter exists. */
 final class QuorumCheck implements Check {
     private static final Rule ID_DIFFERS = Rule.error(
                     "kafka-cluster-id-differs",
-                    "a disk keeps the cluster id that it was formatted with, and nodes with different ids refuse"
-                            + " each other",
+                    "a volume keeps the cluster id that it was formatted with, and nodes with different cluster ids"
+                            + " reject each other",
                     "bitnami/charts issue 31404")
-            .fixInJava("call .clusterId(id), which is for all nodes");
+            .fixInJava("call .clusterId(id), which applies to all nodes");
     private static final Rule ID_LOST = Rule.error(
                     "kafka-cluster-id-lost",
-                    "without a valid id, Confluent's image does not start, and Apache's uses a constant that many"
-                            + " clusters share; disks keep it forever",
+                    "without a valid id, Confluent's image does not start, and Apache's uses a default that many"
+                            + " clusters share; the volumes keep it forever",
                     "apache/kafka docker/resources/common-scripts/configureDefaults; bitnami/charts issue 31404")
-            .fixInJava("leave the computed id, or call .clusterId(id)");
+            .fixInJava("keep the computed id, or call .clusterId(id)");
     private static final Rule DIFFER = Rule.error(
                     "kafka-voters-differ",
                     "nodes with different lists of voters form different quorums, or none",
                     "Apache Kafka documentation: controller.quorum.voters")
-            .fixInJava("leave the computed list in both");
+            .fixInJava("keep the computed list in both StatefulSets");
     private static final Rule TWICE = Rule.error(
             "kafka-voter-twice",
             "Kafka accepts the list silently, and counts a voter that does not exist",
-            "Kafka 3.6.1 to 4.4.0, tried");
+            "tested on Kafka 3.6.1 to 4.4.0");
     private static final Rule INCOMPLETE = Rule.error(
                     "kafka-voters-incomplete",
-                    "a controller that is not in the list stops, and a voter without a node counts against the"
-                            + " majority",
+                    "a controller that is not in the voter list exits, and a voter that does not exist still counts"
+                            + " toward the quorum size",
                     "Kafka's own checks in kafka.server.KafkaConfig; bitnami/charts issues 32637 and 34015")
-            .fixInJava("call .replicas(n) or .dedicatedControllers(n), from which list and nodes are computed");
+            .fixInJava("call .replicas(n) or .dedicatedControllers(n), which compute both the voter list and the pods");
     private static final Rule NO_NODE = Rule.error(
                     "kafka-voter-is-no-node",
-                    "no node answers under this id, name and port",
+                    "no controller has this id, host name and port",
                     "bitnami/charts issues 17715 and 17797")
-            .fixInJava("leave the computed list of voters");
+            .fixInJava("keep the computed voter list");
     private static final Rule ID_SHARED = Rule.error(
             "kafka-node-id-shared",
-            "a second node with the same id is refused, and a broker with the id of a voter stops",
+            "Kafka rejects a second node with the same id, and a broker with a voter's id exits",
             "Kafka's own checks in kafka.server.KafkaConfig");
 
-    /** These three are for options too. */
+    /** This rule and the next two are also reported for options, by {@link KafkaChecks}. */
     static final Rule TWO_VOTERS = Rule.error(
                     "kafka-two-voters",
-                    "a majority needs both, so a restart of either stops the cluster",
+                    "a majority needs both controllers, so restarting either one loses the quorum",
                     "Apache Kafka documentation, KRaft: three or five controllers")
             .replacing("quorum-too-small");
 
     static final Rule EVEN_VOTERS = Rule.warning(
                     "kafka-even-voters",
-                    "a majority of four is three, so four nodes survive no more failures than three",
+                    "a majority of four is three, so four controllers tolerate no more failures than three",
                     "Apache Kafka documentation, KRaft: three or five controllers")
             .replacing("quorum-even");
     static final Rule CLUSTER_ID_PUBLIC = Rule.error(
                     "kafka-cluster-id-public",
-                    "the image gives this id to every cluster that sets none, so it does not stop a node from"
+                    "the image uses this id for every cluster that sets none, so it does not stop a node from"
                             + " joining the wrong cluster",
                     "apache/kafka docker/resources/common-scripts/configureDefaults")
-            .fixInJava("leave the computed id, or call .clusterId(id)");
+            .fixInJava("keep the computed id, or call .clusterId(id)");
 
     private static final String CLUSTER_ID = "CLUSTER_ID";
     private static final String NEW_ID =
-            "set " + CLUSTER_ID + " to what kafka-storage.sh random-uuid prints, the same on all nodes";
-
-    /** Nodes that are worth being listed in a fix. */
+            "set " + CLUSTER_ID + " to the output of kafka-storage.sh random-uuid, the same on all nodes";
+    /** The maximum number of voters that a fix lists. */
     private static final int LISTED = 9;
 
     @Override
@@ -95,10 +95,10 @@ final class QuorumCheck implements Check {
                         server.reportSetting(
                                 DIFFER,
                                 ConfigKey.VOTERS,
-                                "the list of voters is '" + voters + "', and that of "
+                                "the voter list is '" + voters + "', and that of "
                                         + servers.get(0).set().name() + " is '"
                                         + servers.get(0).setting(ConfigKey.VOTERS) + "'",
-                                "write the same list into both");
+                                "use the same list in both");
                     }
                     voters(server, servers);
                     number(server);
@@ -120,13 +120,13 @@ final class QuorumCheck implements Check {
                     id.isEmpty() ? CLUSTER_ID + " is not set" : CLUSTER_ID + " is '" + id + "'",
                     NEW_ID);
         } else if (id.equals(ClusterId.PUBLIC)) {
-            server.reportEnv(CLUSTER_ID_PUBLIC, CLUSTER_ID, id + " is the image's constant", NEW_ID);
+            server.reportEnv(CLUSTER_ID_PUBLIC, CLUSTER_ID, id + " is the image's default cluster id", NEW_ID);
         } else if (!first.isUnseen(CLUSTER_ID) && !id.equals(first.env(CLUSTER_ID))) {
             server.reportEnv(
                     ID_DIFFERS,
                     CLUSTER_ID,
                     CLUSTER_ID + " is " + id + ", and that of " + first.set().name() + " is " + first.env(CLUSTER_ID),
-                    "set the same " + CLUSTER_ID + " on all nodes: the one that is on their disks");
+                    "set the same " + CLUSTER_ID + " on all nodes: the id that is on their volumes");
         }
     }
 
@@ -135,7 +135,10 @@ final class QuorumCheck implements Check {
         Rule rule = voters == 2 ? TWO_VOTERS : EVEN_VOTERS;
         if (voters > 0 && voters % 2 == 0 && !server.set().document().isReported(rule)) {
             server.reportSetting(
-                    rule, ConfigKey.VOTERS, voters + " nodes vote", "use " + (voters + 1) + " or " + (voters - 1));
+                    rule,
+                    ConfigKey.VOTERS,
+                    "the KRaft quorum has " + voters + " voters",
+                    "use " + (voters + 1) + " or " + (voters - 1));
         }
     }
 
@@ -152,11 +155,11 @@ final class QuorumCheck implements Check {
                 server.reportSetting(
                         TWICE,
                         ConfigKey.VOTERS,
-                        voter + " has an id or an address that an earlier voter has",
-                        "name each node once");
+                        voter + " has the same id or address as an earlier voter",
+                        "list each controller once");
             }
             String problem = problem(id, address, servers);
-            // One cause, such as another name of the set, is wrong for all voters.
+            // Report once: a single cause, such as a renamed StatefulSet, affects all voters.
             if (problem != null && !told) {
                 told = true;
                 server.reportSetting(NO_NODE, ConfigKey.VOTERS, voter + ": " + problem, listAll(servers));
@@ -170,12 +173,13 @@ final class QuorumCheck implements Check {
             server.reportSetting(
                     INCOMPLETE,
                     ConfigKey.VOTERS,
-                    "there are " + voters.size() + " voters, and " + nodes + " nodes vote",
+                    "the list has " + Counts.of(voters.size(), "voter") + ", and the manifests have "
+                            + Counts.of(nodes, "controller"),
                     listAll(servers));
         }
     }
 
-    /** What the list of these nodes would be. */
+    /** The fix, with the correct voter list for these nodes. */
     private static String listAll(List<Server> servers) {
         StringJoiner voters = new StringJoiner(",");
         int listed = 0;
@@ -187,7 +191,7 @@ final class QuorumCheck implements Check {
                         + controllerPort(server));
             }
         }
-        return "name each node that votes, once: " + voters + (listed < LISTED ? "" : ",...");
+        return "list each controller once: " + voters + (listed < LISTED ? "" : ",...");
     }
 
     private static String controllerPort(Server server) {
@@ -200,7 +204,7 @@ final class QuorumCheck implements Check {
         return "<port>";
     }
 
-    /** Why nobody answers there; null where a node does. */
+    /** Why the voter entry matches no controller; null if it matches one. */
     private static @Nullable String problem(String id, String address, List<Server> servers) {
         int colon = address.lastIndexOf(':');
         int dot = address.indexOf('.');
@@ -222,7 +226,7 @@ final class QuorumCheck implements Check {
                 return null;
             }
         }
-        return "'" + pod + "' is not a voting node";
+        return "'" + pod + "' is not a controller";
     }
 
     private static void ids(List<Server> servers) {
@@ -238,9 +242,9 @@ final class QuorumCheck implements Check {
                     server.reportSetting(
                             ID_SHARED,
                             server.idKey(),
-                            "the id " + id + " is that of a node of "
-                                    + owner.set().name() + " too",
-                            "take the id from the pod's ordinal, and begin the brokers at "
+                            "the node id " + id + " is also used in "
+                                    + owner.set().name(),
+                            "use the pod's ordinal as the id, and start the brokers' ordinals at "
                                     + KafkaPlanner.FIRST_BROKER);
                     return;
                 }
@@ -248,11 +252,11 @@ final class QuorumCheck implements Check {
         }
     }
 
-    /** The id of the pod with the ordinal: the ordinal, unless a text stands in the manifests; empty if unknown. */
+    /** A pod's node id: its ordinal, unless the manifests set a literal value; empty if unknown. */
     private static String nodeId(Server server, int ordinal) {
         String text = server.setting(server.idKey());
         if (text.isEmpty() && server.needsZooKeeper()) {
-            // ZooKeeper gives out a free one.
+            // ZooKeeper assigns a free id.
             return "";
         }
         if (text.isEmpty()) {

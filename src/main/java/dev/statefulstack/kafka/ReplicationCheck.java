@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Inventory;
@@ -8,26 +9,25 @@ import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether the brokers in the finished manifests can hold as many replicas as topics ask for. */
+/** Checks replication factors and {@code min.insync.replicas} against the number of brokers in manifests. */
 final class ReplicationCheck implements Check {
     private static final Rule OVER_BROKERS = Rule.error(
                     "kafka-replication-over-brokers",
-                    "the topic is never created; without the topic for offsets, every consumer group waits forever",
+                    "Kafka cannot create the topic; without __consumer_offsets, every consumer group waits forever",
                     "wurstmeister/kafka-docker issue 104")
-            .fixInJava("call .replicas(n), from which it is computed");
+            .fixInJava("call .replicas(n), which computes the replication factors");
     private static final Rule OVER_REPLICAS = Rule.error(
                     "kafka-min-isr-over-replicas",
                     "a write must reach more replicas than exist, so writes with acks=all never succeed; Kafka does"
                             + " not check this",
                     "Yolean/kubernetes-kafka issue 139; KAFKA-19655")
-            .fixInJava("call .replicas(n), from which both are computed");
+            .fixInJava("call .replicas(n), which computes both values");
     private static final Rule NO_SPARE = Rule.warning(
                     "kafka-min-isr-without-spare",
                     "a write must reach every replica, so a restart of one broker stops writes",
                     "Apache Kafka documentation: min.insync.replicas")
-            .fixInJava("let one replica more than that hold the data, as the computed values do");
-
-    /** What Kafka takes where nothing is set; only brokers look at those of internal topics. */
+            .fixInJava("keep the replication factor one above the minimum ISR, as the computed values do");
+    /** The replication keys of a kind of topic, with Kafka's defaults. Only brokers read those of internal topics. */
     private record Topics(ConfigKey replicasKey, int replicas, ConfigKey inSyncKey, int inSync, Version since) {
         int replicas(Server server) {
             return number(server, replicasKey, replicas);
@@ -65,7 +65,7 @@ final class ReplicationCheck implements Check {
         }
     }
 
-    /** The topics that nodes of the role create; with controllers of their own, brokers may leave the rest to them. */
+    /** The kinds of topics whose settings this node reads. Broker-only nodes may leave user topics to the controllers. */
     private static List<Topics> asked(Server server) {
         List<Topics> asked = new ArrayList<>();
         if (server.isController()
@@ -95,7 +95,7 @@ final class ReplicationCheck implements Check {
             server.reportSetting(
                     OVER_BROKERS,
                     topics.replicasKey(),
-                    topics.replicasKey() + " is " + replicas + ", and there are " + brokers + " brokers",
+                    topics.replicasKey() + " is " + replicas + ", and the cluster has " + Counts.of(brokers, "broker"),
                     "set " + topics.replicasKey().variable() + " to " + brokers + " or less, or run more brokers");
         }
         if (inSync > replicas) {

@@ -8,13 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a listener asks for users and passwords. The passwords of PLAIN are read from mounted Secrets when the server starts;
- * those of SCRAM are in the cluster's metadata. Source: KIP-297, KIP-43; Kafka 3.9.1 to 4.4.0, tried.
+ * A listener's SASL settings. PLAIN passwords are read from mounted Secrets at startup; SCRAM credentials are stored in
+ * the cluster metadata. Source: KIP-297, KIP-43; tested on Kafka 3.9.1 to 4.4.0.
  *
- * @param users what PLAIN's module is told of the users; null where the listener does not offer PLAIN
- * @param login the user that members are themselves; empty for listeners of clients
- * @param scram the mechanisms of SCRAM that the listener offers
- * @param protocolKey what tells members to log in with PLAIN; null for listeners of clients
+ * @param users the user options of the PLAIN login module; null if the listener does not offer PLAIN
+ * @param login the login module options with which Kafka nodes authenticate; empty for client listeners
+ * @param scram the SCRAM mechanisms that the listener offers
+ * @param protocolKey the key that selects the mechanism between Kafka nodes; null for client listeners
  */
 record Sasl(
         @Nullable String users,
@@ -22,25 +22,25 @@ record Sasl(
         List<String> scram,
         List<Storage.Files> files,
         @Nullable String protocolKey) {
-    /** What the users that a stack writes into the cluster log in with. */
+    /** The mechanism of the users that the stack's Job creates. */
     static final List<String> OWN_USERS = List.of("SCRAM-SHA-512");
 
     static final String PLAIN = "PLAIN";
     private static final String MODULE = "org.apache.kafka.common.security.";
 
-    /** Users of SCRAM that this project writes into the cluster. */
+    /** SCRAM only, for the users that the stack's Job creates. */
     static Sasl scramOnly() {
         return new Sasl(null, "", OWN_USERS, List.of(), null);
     }
 
-    /** Clients log in with PLAIN, or with SCRAM where the cluster has such users. */
+    /** PLAIN, and also the given SCRAM mechanisms. */
     static Sasl clients(KafkaOptions.Plain users, List<String> scram, Storage.Files passwords) {
         StringBuilder plain = new StringBuilder();
         users.users().forEach((user, key) -> plain.append(user(user, passwords, key)));
         return new Sasl(plain.toString(), "", scram, List.of(passwords), null);
     }
 
-    /** All members log in as one user. */
+    /** PLAIN with one user that all Kafka nodes share. */
     static Sasl members(String user, Storage.Files passwords, String key, String protocolKey) {
         String own = " username=\"" + user + "\" password=" + password(passwords, key);
         return new Sasl(user(user, passwords, key), own, List.of(), List.of(passwords), protocolKey);
@@ -54,7 +54,7 @@ record Sasl(
         return '"' + Listener.file(passwords.mountPath(), key) + '"';
     }
 
-    /** The lines of {@code server.properties}, with this before the keys that are about the listener. */
+    /** The {@code server.properties} settings, with the prefix on the per-listener keys. */
     Map<String, String> config(String prefix) {
         Map<String, String> config = new LinkedHashMap<>();
         List<String> mechanisms = new ArrayList<>();
@@ -78,7 +78,7 @@ record Sasl(
         return config;
     }
 
-    /** What members need as clients of the listener. */
+    /** The client configuration for the stack's own pods. */
     Map<String, String> peerConfig() {
         Map<String, String> config = new LinkedHashMap<>();
         Listener.addFileProvider(config);

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Writes the users of the client listener into the cluster: users are metadata, so they cannot be there before the
- * cluster is. Kafka keeps salted hashes only.
+ * The Job that creates SCRAM users. Their credentials are cluster metadata, so they can be written only after the cluster
+ * has started. Kafka stores only salted hashes.
  */
 final class ScramUsers {
     static final String PURPOSE = "scram-users";
 
-    /** Enough to find the others through, and as many stay the same when brokers are added. */
+    /** The maximum number of bootstrap servers, so that adding brokers does not change the Job. */
     private static final int BOOTSTRAP = 3;
 
     private ScramUsers() {}
@@ -34,7 +34,7 @@ final class ScramUsers {
         return tool.task(PURPOSE, arguments, env, null);
     }
 
-    /** Members, not a Service: the certificate carries their names, and the port stands in no other. */
+    /** Pod addresses, because the certificate covers them and the client Service lacks the inter-broker port. */
     private static String bootstrap(AdminTool tool) {
         NodeGroup brokers = tool.brokers();
         List<Member> members = brokers.identity().members(tool.settings().dns());

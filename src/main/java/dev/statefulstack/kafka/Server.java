@@ -14,9 +14,9 @@ import java.util.StringTokenizer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A StatefulSet whose pods are nodes of the cluster, as it stands in the manifests. What checks ask for is read once. */
+/** A StatefulSet of Kafka nodes, as read from manifests. Parsed values are cached. */
 final class Server extends ServerBase {
-    /** So that all checks of a run share what was read. */
+    /** The cache key through which all checks of a run share the parsed servers. */
     static final Function<List<Document>, List<Server>> READER = new Function<>() {
         @Override
         public List<Server> apply(List<Document> documents) {
@@ -49,7 +49,7 @@ final class Server extends ServerBase {
         return servers;
     }
 
-    /** The first one of the set whose roles can be seen; null where there is none. */
+    /** The first container of the StatefulSet with known roles, or null. */
     static @Nullable Server nodeOf(Document document) {
         for (Server server : in(List.of(document))) {
             if (server.isBroker() || server.isController()) {
@@ -59,7 +59,7 @@ final class Server extends ServerBase {
         return null;
     }
 
-    /** The value of a line of {@code server.properties}; empty where the manifests have none. */
+    /** The value of a {@code server.properties} key; empty if the manifests do not set it. */
     String setting(ConfigKey key) {
         return env(variableOf(key));
     }
@@ -68,7 +68,7 @@ final class Server extends ServerBase {
         return isUnseen(variableOf(key));
     }
 
-    /** The variable that holds the line, as this container's image names it. */
+    /** The key's variable name in this container's image. */
     String variableOf(ConfigKey key) {
         return variable(key.bitnamiVariable()) != null ? key.bitnamiVariable() : key.variable();
     }
@@ -86,14 +86,13 @@ final class Server extends ServerBase {
         if (listeners == null) {
             listeners = ListenerAddress.in(items(ConfigKey.LISTENERS));
             if (listeners.isEmpty() && isBroker() && ImageContract.CONFLUENT.equals(contract())) {
-                // confluentinc/kafka-images kafka/include/etc/confluent/docker/configure takes the advertised ones.
+                // confluentinc/kafka-images kafka/include/etc/confluent/docker/configure derives them from the advertised ones.
                 listeners = advertised();
             }
         }
         return listeners;
     }
 
-    /** What it tells others to call. */
     List<ListenerAddress> advertised() {
         if (advertised == null) {
             advertised = ListenerAddress.in(items(ConfigKey.ADVERTISED));
@@ -101,7 +100,7 @@ final class Server extends ServerBase {
         return advertised;
     }
 
-    /** What is spoken on a listener; its own name where the manifests do not say it. */
+    /** A listener's security protocol; the listener name if the protocol map has no entry. */
     String protocol(String listener) {
         for (String item : items(ConfigKey.PROTOCOLS)) {
             int colon = item.indexOf(':');
@@ -112,17 +111,17 @@ final class Server extends ServerBase {
         return listener;
     }
 
-    /** Whether the cluster's controllers are elected through ZooKeeper, so that no node votes. */
+    /** Whether the broker runs in ZooKeeper mode, without a KRaft quorum. */
     boolean needsZooKeeper() {
         return needsZooKeeper;
     }
 
-    /** The setting that holds the node's number. */
+    /** The key of the node id. */
     ConfigKey idKey() {
         return needsZooKeeper ? ConfigKey.BROKER_ID : ConfigKey.NODE_ID;
     }
 
-    /** The id of the pod with that ordinal, where the settings have none. */
+    /** The node id of the pod with this ordinal, if the manifests set none. */
     int idOf(int ordinal) {
         String base = env(KafkaEnvironment.ID_BASE);
         return Names.isDecimal(base, 9) ? Integer.parseInt(base) + ordinal : ordinal;
@@ -136,7 +135,7 @@ final class Server extends ServerBase {
         return roles.contains("controller");
     }
 
-    /** What the image's name shows; null where it shows nothing. */
+    /** The recognised image, or null. */
     @Nullable
     KafkaImage image() {
         if (image == null) {
@@ -146,24 +145,24 @@ final class Server extends ServerBase {
         return image;
     }
 
-    /** What the image's family expects; null where its name does not show it. */
+    /** The recognised image family, or null. */
     @Nullable
     ImageContract contract() {
         KafkaImage image = image();
         return image == null ? null : image.contract();
     }
 
-    /** What stands before the cluster domain in the name of the pod that reads it. */
+    /** The pod's own DNS name, without the cluster domain. */
     String ownHost() {
         return hostOf("$(POD_NAME)");
     }
 
-    /** The beginning of that name, as far as it is known: many charts leave the namespace to whoever applies them. */
+    /** The known prefix of that name: many charts leave the namespace unset. */
     String ownHostAsKnown() {
         return set().namespace().isEmpty() ? "$(POD_NAME)." + set().serviceName() : ownHost();
     }
 
-    /** The same for the pod of a number. */
+    /** The DNS name of the pod with this ordinal, without the cluster domain. */
     String host(int ordinal) {
         return hostOf(set().name() + "-" + ordinal);
     }

@@ -12,7 +12,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Variables in the finished manifests that do more than their names say. */
+/** Checks Kafka's environment variables in manifests for unknown settings and side effects. */
 final class VariablesCheck implements Check {
     private static final Rule OPEN = Rule.warning(
                     "kafka-jmx-open",
@@ -24,12 +24,12 @@ final class VariablesCheck implements Check {
 
     private static final Rule SILENT = Rule.warning(
             "kafka-log-silenced",
-            "Apache's image removes the outputs of the log when it sets this level, so the server logs nothing",
-            "apache/kafka class kafka.docker.KafkaDockerWrapper; Kafka 4.4.0, tried");
+            "Apache's image removes the log4j appenders when it sets this level, so the server logs nothing",
+            "apache/kafka class kafka.docker.KafkaDockerWrapper; tested on Kafka 4.4.0");
 
     private static final String LOG_LEVEL = "KAFKA_LOG4J_ROOT_LOGLEVEL";
 
-    /** Flags of the JVM that take the place of those of the start script. */
+    /** Replaces the start script's default JMX flags. */
     private static final String OPTIONS = "KAFKA_JMX_OPTS";
 
     @Override
@@ -49,7 +49,7 @@ final class VariablesCheck implements Check {
                         SILENT,
                         LOG_LEVEL,
                         LOG_LEVEL + " is '" + server.env(LOG_LEVEL) + "'",
-                        "remove it, and set the levels of single loggers: KAFKA_LOG4J_LOGGERS=kafka=DEBUG");
+                        "remove it, and set the levels of individual loggers: KAFKA_LOG4J_LOGGERS=kafka=DEBUG");
             }
             for (String port : List.of("KAFKA_JMX_PORT", "JMX_PORT")) {
                 if (server.variable(port) != null && server.env(OPTIONS).isEmpty() && !server.isUnseen(OPTIONS)) {
@@ -58,15 +58,15 @@ final class VariablesCheck implements Check {
                             port,
                             port + " is '" + server.env(port) + "', and " + OPTIONS + " is not set",
                             "set " + OPTIONS + " with authentication, or remove " + port
-                                    + " and measure by an agent in the server");
+                                    + " and export metrics with the JMX exporter's Java agent");
                 }
             }
         }
     }
 
     /**
-     * Whether the server knows what others have set; stacks look at what their users said. Manifests that fit several
-     * versions have settings that only some of them read.
+     * Validates settings in third-party manifests; {@link ConfigChecks} does that for stacks. A setting of another Kafka
+     * version is only informational, because charts often support several versions.
      */
     private static void names(Server server) {
         for (MapNode variable : Nodes.maps(server.container(), "env")) {

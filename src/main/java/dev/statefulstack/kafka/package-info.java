@@ -1,4 +1,4 @@
-/** Everything about Apache Kafka. */
+/** The Apache Kafka stack, with its manifest checks, change plans and diagnostics. */
 @NullMarked
 package dev.statefulstack.kafka;
 
