@@ -12,29 +12,29 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code doctor} reads in a member's status and log: alarms, whether it has data, and whether the members' data is the same. */
+/** Interprets an etcd member's status and log for {@code doctor}: alarms, empty members, and diverged data. */
 final class EtcdHealth {
-    /** Only a member without a write-ahead log says these. Source: etcd-io/etcd server/etcdserver/bootstrap.go. */
+    /** Only a member without a write-ahead log prints these. Source: etcd-io/etcd server/etcdserver/bootstrap.go. */
     static final String BOOTSTRAPPED = "has already been bootstrapped";
 
     private static final String NO_PEER = "cannot fetch cluster info from peer urls";
 
     private static final String DIVERGED =
             "the members have different data, as after empty members have bootstrapped a second"
-                    + " cluster. Keep all volumes, and follow 'Members have different data' on the page of etcd";
+                    + " cluster. Keep all volumes, and follow 'Members have different data' in the manual's etcd page";
 
     /** Source: etcd-io/raft raft.go campaign. */
     private static final Pattern CAMPAIGN =
             Pattern.compile("\\[logterm: (\\d{1,18}), index: (\\d{1,18})] sent Msg(?:Pre)?Vote request");
 
     private static final Fact NO_SPACE = Fact.cause(
-                    "the alarm NOSPACE refuses all writes: the database has reached its quota")
+                    "the NOSPACE alarm blocks all writes: the database has reached its quota")
             .aboutCluster()
             .why("raise .quota(...) or --quota-backend-bytes, or free space with etcdctl compact and etcdctl defrag"
                     + " --cluster. Then run etcdctl alarm disarm")
             .next("etcdctl", "endpoint", "status", "--cluster", "--write-out=table");
 
-    private static final Fact CORRUPT = diverged("the alarm CORRUPT refuses all requests");
+    private static final Fact CORRUPT = diverged("the CORRUPT alarm blocks all requests");
 
     private EtcdHealth() {}
 
@@ -43,7 +43,7 @@ final class EtcdHealth {
             LogMessage.of(BOOTSTRAPPED + "|" + NO_PEER, Fact.empty()).until("starting local member"),
             LogMessage.of(
                             NO_PEER,
-                            Fact.cause("it is empty, and no other member answers")
+                            Fact.cause("it has no data, and no other member responds")
                                     .why("start a member that has the data. Only a first apply needs"
                                             + " --initial-cluster-state=new, which is a stack without .bootstrapped()"))
                     .until("starting local member"),
@@ -58,7 +58,7 @@ final class EtcdHealth {
         };
     }
 
-    /** Term 1 has only the entries that a new member writes by itself. */
+    /** Ignores term 1, which has only the entries that a new member writes while it bootstraps. */
     private static List<Fact> campaign(String line) {
         Matcher found = CAMPAIGN.matcher(line);
         return found.find() && Long.parseLong(found.group(1)) > 1
@@ -66,7 +66,7 @@ final class EtcdHealth {
                 : List.of();
     }
 
-    /** A hash reads the whole database, so only one pod compares them. With TLS, the client lacks a certificate. */
+    /** Hashing reads the whole database, so only one pod compares hashes. Skips TLS, for which etcdctl has no certificate. */
     static List<Health> questions(Workload set, String pod) {
         List<Health> questions = new ArrayList<>();
         for (Server server : Etcd.SPEC.servers(set)) {
@@ -90,7 +90,7 @@ final class EtcdHealth {
         return questions;
     }
 
-    /** A member answers this without a quorum. Revision 1 is the empty store. */
+    /** The status is available without a quorum. Revision 1 is the empty store. */
     private static List<Fact> status(String answer) {
         List<Fact> facts = new ArrayList<>();
         if (answer.contains("alarm:NOSPACE")) {

@@ -4,7 +4,7 @@ import dev.statefulstack.adopt.Calls;
 import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.adopt.Member;
 
-/** Which options of the stack stand for what etcd's members have in manifests that run already. */
+/** Translates existing etcd manifests into stack options, for {@code import}. */
 public final class EtcdImport extends ImportBase<EtcdStack> {
     public EtcdImport() {
         super(
@@ -26,10 +26,10 @@ public final class EtcdImport extends ImportBase<EtcdStack> {
         }
     }
 
-    /** The same option counts revisions in the other mode. */
+    /** In revision mode, the retention is a number of revisions instead of a duration. */
     private static void history(Member member, Calls calls, String value) {
         if ((member.env("ETCD_AUTO_COMPACTION_MODE") + member.argument("--auto-compaction-mode")).equals("revision")) {
-            calls.note("a history of " + value + " revisions: the stack counts time, with .history(time)");
+            calls.note("auto-compaction that keeps " + value + " revisions: the stack compacts by age, with .history(time)");
         } else {
             calls.add("history", value);
         }

@@ -13,8 +13,8 @@ final class EtcdSignals {
                     "NoLeader",
                     2,
                     "etcd_server_has_leader{$own} == 0",
-                    "{{ $labels.pod }} knows no leader.",
-                    "Its clients can neither read nor write. More than half of the members must run and "
+                    "{{ $labels.pod }} has no leader.",
+                    "Its clients can neither read nor write. A majority of the members must be running and "
                             + "reach each other."),
             Alert.warning(
                             "LeaderChangesOften",
@@ -28,8 +28,8 @@ final class EtcdSignals {
                     "QuotaNearlyUsed",
                     10,
                     "etcd_mvcc_db_total_size_in_bytes{$own} / etcd_server_quota_backend_bytes{$own} > 0.8",
-                    "The database of {{ $labels.pod }} takes more than 80% of its quota.",
-                    "At the quota, the cluster refuses all writes. Delete keys and run etcdctl defrag, or "
+                    "The database of {{ $labels.pod }} uses more than 80% of its quota.",
+                    "At the quota, etcd raises the NOSPACE alarm and rejects all writes. Delete keys and run etcdctl defrag, or "
                             + "raise .quota(...)."));
 
     private static final List<Panel> PANELS = List.of(

@@ -24,15 +24,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An etcd cluster. The members' addresses and list, and how large the database may grow, are computed.
+ * An etcd cluster. The stack computes the peer and client URLs, the initial cluster and the space quota.
  *
- * <p>All of it is in arguments: the image has no shell, and etcd refuses a setting that stands in a variable too.
+ * <p>It passes them as flags, because the image has no shell. etcd exits if an {@code ETCD_*} variable repeats one of them.
  */
 @CheckReturnValue
 public final class EtcdStack extends SystemStackBase<EtcdStack> {
     private static final Rule QUOTA = Rule.error(
             "etcd-quota-over-volume",
-            "a defragmentation writes a second copy of the database, and the member stops if the volume is full",
+            "defragmentation writes a second copy of the database, and the member exits if the volume is full",
             "etcd documentation: maintenance, space quota and defragmentation");
 
     private static final Rule TIME =
@@ -42,21 +42,22 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
     private static final Option<String> HISTORY = Option.of("history");
     private static final Option<Boolean> FOUNDED = Option.of("bootstrapped");
 
-    /** Beyond it the server warns at its start. Source: etcd documentation, system limits: storage size limit. */
+    /** etcd warns at startup about a larger quota. Source: etcd documentation, system limits: storage size limit. */
     private static final long LARGEST = 8L << 30;
 
     private EtcdStack(Options options) {
         super(Etcd.SPEC, isTakenOver(options) ? options.withDefault(FOUNDED, true) : options);
     }
 
-    /** A cluster called {@code name}, which is also the name of its client Service and StatefulSet. */
+    /** Creates an etcd stack. Its client Service and StatefulSet are also called {@code name}. */
     public static EtcdStack named(String name) {
         return new EtcdStack(
                 options(name, Etcd.SPEC.defaultImage(), "10Gi", "500m", "1Gi").orElse(HISTORY, "1h"));
     }
 
     /**
-     * Sets the size of the database at which the cluster refuses writes. Default: half of the volume, 8Gi at most.
+     * Sets the space quota ({@code --quota-backend-bytes}): the database size at which etcd raises the NOSPACE alarm and
+     * rejects writes. Default: half of the volume, at most 8Gi.
      *
      * @param size a Kubernetes quantity such as {@code 4Gi}
      */
@@ -65,18 +66,18 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
     }
 
     /**
-     * Sets how long earlier versions of keys are kept; without a limit they would fill the database. Default:
-     * {@code 1h}.
+     * Sets the auto-compaction retention: how long etcd keeps old revisions of keys. Without compaction they would fill the
+     * database. Default: {@code 1h}.
      *
-     * @param time such as {@code 30m}; a number alone is hours
+     * @param time such as {@code 30m}; a number without a unit means hours
      */
     public EtcdStack history(String time) {
         return set(HISTORY, time);
     }
 
     /**
-     * Declares that the cluster exists, so that an empty member joins it instead of bootstrapping another one. Add it after the
-     * first apply: the members restart once.
+     * Declares that the cluster is bootstrapped ({@code --initial-cluster-state=existing}), so that a member without data
+     * joins it instead of starting a new one. Add it after the first apply; it causes one rolling restart.
      */
     public EtcdStack bootstrapped() {
         return record(FOUNDED, true);
@@ -89,10 +90,10 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
     }
 
     /**
-     * Goes on with the volumes of a release of Bitnami's chart, online and one pod after the other. The stack is called
-     * like the release's client Service, and the {@link #image} has the version that runs now.
+     * Migrates a release of Bitnami's Helm chart in place: reuses its PVCs and replaces its pods in a rolling update. Name
+     * the stack after the release's client Service, and set {@link #image} to the version that is running.
      *
-     * <p>Selectors, labels and user are those of the chart then, and the cluster counts as {@link #bootstrapped}.
+     * <p>The stack keeps the chart's selectors, labels and user id. It implies {@link #bootstrapped}.
      */
     public EtcdStack takesOver(BitnamiRelease release) {
         return takeOver(release);
@@ -117,7 +118,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                     TIME,
                     history,
                     "'" + history.value() + "' is not a valid duration",
-                    "write one such as \"30m\" or \"24h\""));
+                    "use a duration such as \"30m\" or \"24h\""));
         }
         Setting<String> setting = settings.options().setting(QUOTA_SIZE);
         String text = setting == null ? null : setting.value();
@@ -137,15 +138,15 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                     QUOTA,
                     setting,
                     "the quota is " + text + " and the volume " + settings.storageSize(),
-                    "use half of the volume at most, or more .storage(size)"));
+                    "use at most half of the volume, or raise .storage(size)"));
         }
     }
 
     private static long quota(Settings settings) {
-        String said = settings.options().find(QUOTA_SIZE);
-        Long bytes = Quantities.parseBytes(said == null ? settings.storageSize() : said);
+        String explicit = settings.options().find(QUOTA_SIZE);
+        Long bytes = Quantities.parseBytes(explicit == null ? settings.storageSize() : explicit);
         long size = bytes == null ? LARGEST : bytes;
-        return said == null ? Math.min(LARGEST, size / 2) : size;
+        return explicit == null ? Math.min(LARGEST, size / 2) : size;
     }
 
     @Override
@@ -158,7 +159,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                 .port("etcd-metrics", 8080, Port.Role.METRICS)
                 .command("/usr/local/bin/etcd")
                 .arg("--name=$(POD_NAME)")
-                // Below the mount: a new volume holds lost+found.
+                // A subdirectory, because a new volume contains lost+found.
                 .arg("--data-dir=/var/lib/etcd/data")
                 .arg("--listen-peer-urls=", Peers.self("http://0.0.0.0:{port:etcd-server}"))
                 .arg("--listen-client-urls=", Peers.self("http://0.0.0.0:{port:etcd-client}"))
@@ -171,7 +172,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                 .arg("--quota-backend-bytes=" + quota(settings))
                 .arg("--auto-compaction-mode=periodic")
                 .arg("--auto-compaction-retention=" + settings.options().get(HISTORY))
-                // The port for clients is closed until there is a majority; the one for metrics answers before.
+                // The client port is closed until there is a quorum; the metrics port responds earlier.
                 .startup(Probe.http("etcd-metrics", "/readyz").failures(90))
                 .readiness(Probe.http("etcd-metrics", "/readyz"))
                 .liveness(Probe.http("etcd-metrics", "/livez").failures(6));
@@ -182,9 +183,9 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
     }
 
     /**
-     * A member compares its hash with the others' at its start, and the leader compares all periodically. etcd exits on an unknown
-     * flag and on an option that is set twice, so an image without a version and the user's own variables get none. Source:
-     * etcd-io/etcd server/embed/config.go.
+     * Each member compares its hash with its peers' at startup, and the leader compares all periodically. etcd exits on an unknown
+     * flag and on an option that is set twice, so the flags are omitted if the version is unknown or the user set the variable.
+     * Source: etcd-io/etcd server/embed/config.go.
      */
     private static List<String> corruptionChecks(Settings settings) {
         ImageReference image = settings.imageReference();

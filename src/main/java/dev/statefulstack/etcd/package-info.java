@@ -1,4 +1,4 @@
-/** etcd. */
+/** The etcd stack, with its manifest checks, change plans and diagnostics. */
 @NullMarked
 package dev.statefulstack.etcd;
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What clients can speak besides AMQP, each by a plugin. Source: RabbitMQ documentation, networking: ports. */
+/** The client protocols that plugins add to AMQP, with their ports. Source: RabbitMQ documentation, networking: ports. */
 enum PluginProtocol {
     MQTT(1883, 8883),
     STOMP(61613, 61614),
@@ -18,7 +18,7 @@ enum PluginProtocol {
         this.encrypted = encrypted;
     }
 
-    /** As its port and its lines of configuration are called. */
+    /** The name of its port, and the prefix of its configuration keys. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -14,22 +14,21 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.yaml.StrictJson;
 
-/** Looks for mistakes in the options of RabbitMQ. */
+/** Validates the options of a RabbitMQ stack. */
 final class RabbitMqChecks extends ChecksBase {
     static final Rule LINE = Rule.fatal(
             "rabbitmq-config-illegal",
-            "the server stops at a line that it cannot read",
+            "RabbitMQ does not start with a configuration that it cannot parse",
             "RabbitMQ documentation: configuration, the new style format");
 
     static final Rule UNKNOWN = Rule.warning(
             "rabbitmq-name-unknown",
             "the server does not start with an unknown setting, and cannot run an unknown plugin",
-            "the schemas and plugins in Debian's packages of RabbitMQ; tried with 4.3.6");
-
-    /** Before the names of plugins in the list. */
+            "the schemas and plugins in Debian's packages of RabbitMQ; tested with 4.3.6");
+    /** The prefix of plugin names in the list of known settings. */
     private static final String PLUGIN = "plugin/";
 
-    /** Read when the first setting of a user's own is looked at. */
+    /** Loaded when the first custom setting is validated. */
     private static final class Known {
         static final ServerSettings ALL = new ServerSettings("RabbitMQ", Severity.WARNING, "rabbitmq");
 
@@ -44,29 +43,29 @@ final class RabbitMqChecks extends ChecksBase {
         Options options = settings.options();
         for (Setting<String> plugin : options.given(RabbitMqStack.PLUGIN)) {
             if (!plugin.get().matches("[a-z][a-z0-9_]*")) {
-                String what = "'" + plugin.get() + "' is not a valid name of a plugin";
-                add(LINE, plugin, what, "write one such as \"rabbitmq_shovel\"");
+                String what = "'" + plugin.get() + "' is not a valid plugin name";
+                add(LINE, plugin, what, "use a name such as \"rabbitmq_shovel\"");
             } else {
                 known(plugin, PLUGIN + plugin.get(), "plugin " + plugin.get());
             }
         }
         for (Setting<String> user : options.given(RabbitMqStack.ADMIN)) {
             if (!user.get().matches("\\P{Cntrl}+")) {
-                add(LINE, user, "the user's name is empty or has a line break", "name it admin");
+                add(LINE, user, "the user name is empty or contains a control character", "use a name such as admin");
             }
         }
         for (Setting<String> json : options.given(RabbitMqStack.DEFINITIONS)) {
             definitions(json);
             unread(
                     options.explicit(RabbitMqStack.ADMIN),
-                    "the users are those of .definitions",
+                    "with .definitions, the users come from its Secret",
                     "remove it, and add the user to the Secret of .definitions");
         }
         if (options.setting(RabbitMqStack.TLS) == null) {
             unread(
                     options.explicit(RabbitMqStack.PLAIN_TOO),
                     "without .tls, no port has TLS",
-                    "call .tls(secret), or leave the call out");
+                    "call .tls(secret), or remove the call");
         }
         options.given(RabbitMqStack.CONFIG).forEach(this::line);
     }
@@ -74,15 +73,15 @@ final class RabbitMqChecks extends ChecksBase {
     private void definitions(Setting<String> json) {
         StrictJson.Scan scan = StrictJson.scan(json.get());
         if (!json.get().strip().startsWith("{")) {
-            add(LINE, json, "the text is not JSON", "pass the text itself, not the name of a file");
+            add(LINE, json, "the definitions are not JSON", "pass the JSON itself, not a file name");
         } else if (!scan.problem().isEmpty()) {
-            add(LINE, json, "the text is not JSON: " + scan.problem(), scan.fix() + ": RabbitMQ reads strict JSON");
+            add(LINE, json, "the definitions are not JSON: " + scan.problem(), scan.fix() + ": RabbitMQ reads strict JSON");
         } else if (scan.keys().contains("password") || scan.keys().contains("password_hash")) {
-            add(LINE, json, "the text has passwords, and would be in a ConfigMap", "put users into the Secret");
+            add(LINE, json, "the definitions contain passwords, and would be stored in a ConfigMap", "move the users into the Secret");
         }
     }
 
-    /** @param key as the list has it */
+    /** Reports an unknown setting or plugin. A plugin's {@code key} starts with {@link #PLUGIN}. */
     private void known(Setting<?> about, String key, String written) {
         ImageReference image = settings.imageReference();
         Version version = image == null ? null : image.version();
@@ -106,11 +105,11 @@ final class RabbitMqChecks extends ChecksBase {
     private void line(Setting<KeyValue> line) {
         String key = line.get().key();
         if (key.matches("(listeners|management|prometheus)\\.(tcp|ssl).*")) {
-            String what = "Services, policies and probes would stay on the computed port";
-            add(LINE, line, what, "leave it out; .tls(secret) changes the ports");
+            String what = "Services, the NetworkPolicy and probes would still use the computed port";
+            add(LINE, line, what, "remove the call; .tls(secret) changes the ports");
         }
         if (!Names.holdsOnly(key, "._-/$") || line.get().value().indexOf('\n') >= 0) {
-            add(LINE, line, "it is not a key with a value on one line", "write one such as \"heartbeat\", \"30\"");
+            add(LINE, line, "the key is invalid, or the value has a line break", "use a setting such as \"heartbeat\", \"30\"");
         } else {
             known(line, key, key);
             ImageReference image = settings.imageReference();

@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of configuration files. */
+/** Renders {@code rabbitmq.conf} and {@code enabled_plugins}. */
 final class RabbitMqConfig {
-    /** The first one that can wait for other nodes for ever. Source: rabbitmq/rabbitmq-server v4.1.0 rabbit.schema. */
+    /** The first version with unlimited peer discovery retries. Source: rabbitmq/rabbitmq-server v4.1.0 rabbit.schema. */
     private static final Version PATIENT = Version.of(4, 1, 0);
 
     /** Source: release notes of 3.13.3. */
     private static final Version DEFAULT_QUEUE_TYPE = Version.of(3, 13, 3);
 
-    /** The first one without the old store of metadata, which needs to be told. Source: release notes of 4.3.0. */
+    /** The first version without Mnesia, which needs a partition handling strategy. Source: release notes of 4.3.0. */
     private static final Version RAFT_ONLY = Version.of(4, 3, 0);
 
     private static final long MEBI = 1L << 20;
@@ -41,7 +41,7 @@ final class RabbitMqConfig {
         this.version = image == null ? null : image.version();
     }
 
-    /** An image whose tag shows no version counts as new. */
+    /** An image without a version in its tag is treated as the latest. */
     private boolean isAtLeast(Version other) {
         return version == null || version.isAtLeast(other);
     }
@@ -54,11 +54,11 @@ final class RabbitMqConfig {
     }
 
     /**
-     * What the mark in {@link #text} stands for. All nodes, because one that is not in the list of the others would found a
-     * cluster of its own if it was the first to start. Only nodes without data read it, so more of them restart nobody.
+     * The value of the placeholder in {@link #text}. It lists all nodes, because an unlisted node would form a separate
+     * cluster if it started first. Only nodes without data read the list, so scaling up restarts no pod.
      * Source: rabbitmq/rabbitmq-server v4.3.5 rabbit_peer_discovery.erl.
      *
-     * <p>With {@code peer_discovery_backend = k8s}, the first node joins nobody, even if it has lost its disk.
+     * <p>With {@code peer_discovery_backend = k8s}, the first node never joins another, even if it has lost its disk.
      */
     Map<String, Peers> nodes() {
         Peers list = Peers.first(3, "cluster_formation.classic_config.nodes.{id} = rabbit@{host}")
@@ -68,7 +68,7 @@ final class RabbitMqConfig {
         return Collections.singletonMap("nodes", list);
     }
 
-    /** The text of {@code rabbitmq.conf}, with the mark {@code @{nodes}}. */
+    /** The text of {@code rabbitmq.conf}, with the placeholder {@code @{nodes}}. */
     String text() {
         Options options = settings.options();
         cluster();
@@ -113,21 +113,21 @@ final class RabbitMqConfig {
     private void cluster() {
         lines.put("cluster_name", settings.name());
         lines.put("cluster_formation.peer_discovery_backend", "classic_config");
-        // An empty node that has met no other after so many seconds founds a cluster of its own, and stays apart later.
-        // Before 3.13 the first node always uses them up.
+        // A node without data that finds no peer within this many seconds forms a separate cluster, and never rejoins.
+        // Before 3.13 the first node always waits that long.
         lines.put("cluster_formation.discovery_retry_limit", isAtLeast(PATIENT) ? "unlimited" : "60");
-        // Queues of definitions wait for as many nodes as have replicas. More of them later change nothing here.
+        // The import of definitions waits for enough nodes for the queue replicas. Capped, so that scaling up restarts no pod.
         lines.put("cluster_formation.target_cluster_size_hint", Integer.toString(Math.min(settings.replicas(), 3)));
         if (!isAtLeast(RAFT_ONLY)) {
             lines.put("cluster_partition_handling", "pause_minority");
         }
-        // Clients of a release declare the queues that are there, and another type would be refused.
+        // Clients of a Bitnami release redeclare their classic queues, which fails if the default type changes.
         if (isAtLeast(DEFAULT_QUEUE_TYPE) && settings.release() == null) {
             lines.put("default_queue_type", "quorum");
         }
     }
 
-    /** As RabbitMQ's own operator has them. Source: rabbitmq/cluster-operator internal/resource/configmap.go. */
+    /** The limits of the RabbitMQ Cluster Operator. Source: rabbitmq/cluster-operator internal/resource/configmap.go. */
     private void limits() {
         Long memory = Quantities.parseBytes(settings.resources().memory());
         if (memory != null) {

@@ -15,7 +15,7 @@ final class RabbitMqCredentials {
             // rabbitmq/rabbitmq-server deps/rabbitmq_cli ChangePasswordCommand; RabbitMQ documentation: access control.
             Credential.initialPassword(
                     "RABBITMQ_(DEFAULT_PASS|PASSWORD)",
-                    "The command asks for the new password.",
+                    "The command prompts for the new password.",
                     "sh",
                     "-c",
                     "rabbitmqctl change_password \"${RABBITMQ_DEFAULT_USER:-guest}\""),

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code doctor} reads in a node's cluster status and log. */
+/** Interprets a RabbitMQ node's cluster status and log for {@code doctor}. */
 final class RabbitMqHealth {
     private RabbitMqHealth() {}
 
@@ -63,14 +63,14 @@ final class RabbitMqHealth {
         List<String> members = list(status, "disk_nodes");
         if (members.size() == 1 && replicas > 1) {
             return pod(members.get(0))
-                    + " is a cluster of its own: clients that reach it do not see the others' queues. The page of"
-                    + " RabbitMQ says how to repair a cluster that has split";
+                    + " has formed a separate cluster: its clients do not see the other nodes' queues. The manual's"
+                    + " RabbitMQ page explains how to repair a split cluster";
         }
         List<String> running = list(status, "running_nodes");
         if (running.size() < replicas) {
             return "it sees " + running.size() + " of " + replicas + " nodes running: " + running;
         }
-        return status.contains("\"partitions\":{\"") ? "the network has parted the nodes" : "";
+        return status.contains("\"partitions\":{\"") ? "the cluster has a network partition" : "";
     }
 
     private static String pod(String node) {

@@ -6,7 +6,7 @@ import dev.statefulstack.adopt.Input;
 import dev.statefulstack.adopt.Member;
 import java.util.Map;
 
-/** Which options of the stack stand for what RabbitMQ's nodes have in manifests that run already. */
+/** Translates existing RabbitMQ manifests into stack options, for {@code import}. */
 public final class RabbitMqImport extends ImportBase<RabbitMqStack> {
     public RabbitMqImport() {
         super(RabbitMq.SPEC, RabbitMqStack::named, RabbitMqStack::takesOver, "RABBITMQ_.*");

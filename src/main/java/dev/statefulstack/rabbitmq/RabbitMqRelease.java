@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a release of Bitnami's chart for RabbitMQ has besides the chart's own values. */
+/** Imports the settings of a Bitnami RabbitMQ release that differ from the chart's defaults. */
 final class RabbitMqRelease {
     private static final Pattern LINE = Pattern.compile("(?m)^\\s*([^#\\s=]+)\\s*=\\s*(.*?)\\s*$");
 
-    /** Lines that the stack computes, whatever their value, and those that the chart writes for everybody. */
+    /** Settings that the stack computes, whatever their value, and the chart's defaults. */
     private static final Pattern OF_CHART = Pattern.compile(
             "(default_user|default_pass|queue_(master|leader)_locator|cluster_name|load_definitions"
                     + "|(cluster_formation|loopback_users|listeners|(management|prometheus)\\.(tcp|ssl|load_definitions))(\\..+)?"
@@ -47,7 +47,7 @@ final class RabbitMqRelease {
         String name = member.set().name() + "-config";
         Document file = input.beside(member.set(), "Secret", name);
         if (file == null) {
-            calls.note("lines of rabbitmq.conf: give import the Secret " + name + ", too");
+            calls.note("the settings in rabbitmq.conf: also pass the Secret " + name + " to import");
             return;
         }
         Matcher line = LINE.matcher(text(file));
@@ -79,7 +79,7 @@ final class RabbitMqRelease {
                     calls.add("tls", secret);
                     calls.add("alsoWithoutTls");
                 }
-                // The password's comes first; both are in one where the chart makes them.
+                // The password's Secret comes first. If the chart generates both, they are in the same Secret.
                 password = password.isEmpty() ? secret : password;
                 cookie = secret;
             }
@@ -91,7 +91,7 @@ final class RabbitMqRelease {
         }
     }
 
-    /** The key that becomes the file. */
+    /** The Secret key that is mounted as this file. */
     private static String key(MapNode volume, String file) {
         for (MapNode source : Nodes.maps(volume, "projected", "sources")) {
             for (MapNode item : Nodes.maps(source, "secret", "items")) {

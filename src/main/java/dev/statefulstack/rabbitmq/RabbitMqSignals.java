@@ -13,20 +13,20 @@ final class RabbitMqSignals {
                     "MemoryAlarm",
                     2,
                     "rabbitmq_alarms_memory_used_watermark{$own} == 1",
-                    "{{ $labels.pod }} uses too much memory.",
-                    "All nodes block their publishers. Let consumers empty the queues, or raise " + ".memory(...)."),
+                    "{{ $labels.pod }} has a memory alarm: it is above its memory high watermark.",
+                    "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...)."),
             Alert.critical(
                     "DiskAlarm",
                     2,
                     "rabbitmq_alarms_free_disk_space_watermark{$own} == 1",
-                    "{{ $labels.pod }} has too little free disk.",
-                    "All nodes block their publishers. Let consumers empty the queues, or raise " + ".storage(...)."),
+                    "{{ $labels.pod }} has a disk alarm: its free disk space is below the limit.",
+                    "All nodes block their publishers. Let consumers drain the queues, or raise .storage(...)."),
             Alert.warning(
                             "NodesApart",
                             5,
                             "rabbitmq_unreachable_cluster_peers_count{$own} > 0",
-                            "{{ $labels.pod }} cannot reach {{ $value }} other nodes.",
-                            "Quorum queues stop when half of their nodes are away.")
+                            "{{ $labels.pod }} cannot reach {{ $value }} of its cluster peers.",
+                            "A quorum queue is unavailable when half of its replicas are down.")
                     .exceptInUpdates());
 
     private static final List<Panel> PANELS = List.of(

@@ -32,9 +32,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A RabbitMQ cluster. The nodes' names, how they find each other, and the limits for memory and disk are computed.
+ * A RabbitMQ cluster. The stack computes node names, peer discovery, and the memory and disk alarm thresholds.
  *
- * <p>It needs a Secret with the Erlang cookie, which all nodes share, and the password of the first user.
+ * <p>It needs a Secret with the Erlang cookie and the administrator's password: see {@link #cookie} and {@link #admin}.
  */
 @CheckReturnValue
 public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
@@ -52,8 +52,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     static final int AMQPS = 5671;
     static final int MANAGEMENT_TLS = 15671;
 
-    private static final String OF_COOKIE = "the Erlang cookie: a long random text, which all nodes share";
-    private static final String OF_PASSWORD = "the password of the first user, who may do everything";
+    private static final String OF_COOKIE = "the Erlang cookie: a long random string that all nodes share";
+    private static final String OF_PASSWORD = "the password of the default user, an administrator";
     private static final String OF_USERS =
             "JSON with users and permissions, as rabbitmqctl export_definitions writes it";
 
@@ -61,7 +61,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     static final String TLS_FOLDER = FOLDER + "tls";
     static final String DEFINITIONS_FOLDER = FOLDER + "definitions";
 
-    /** Quorum queues remember full paths, so the volume stays where it was. Source: tried with 3.10.8. */
+    /** Quorum queues store absolute paths, so the mount path must not change. Source: tested with 3.10.8. */
     private static final String FOLDER_OF_CHART = "/opt/bitnami/rabbitmq/.rabbitmq/mnesia";
 
     /** Seconds for quorum queues to catch up before the next node stops. */
@@ -71,7 +71,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         super(RabbitMq.SPEC, withSecrets(options));
     }
 
-    /** Those of the chart have other keys. */
+    /** Sets the default Secret keys, which differ for Bitnami's chart. */
     private static Options withSecrets(Options options) {
         String name = options.stack();
         boolean ofChart = isTakenOver(options);
@@ -81,23 +81,23 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .withDefault(PASSWORD, new Env.SecretKey(name, prefix + "password", OF_PASSWORD));
     }
 
-    /** A cluster called {@code name}, which is also the name of its client Service and StatefulSet. */
+    /** Creates a RabbitMQ stack. Its client Service and StatefulSet are also called {@code name}. */
     public static RabbitMqStack named(String name) {
         return new RabbitMqStack(options(name, RabbitMq.SPEC.defaultImage(), "10Gi", "1", "2Gi"));
     }
 
     /**
-     * Sets the Secret with the Erlang cookie: a text that all nodes share and that lets them and the command-line tools
-     * in. Default: the key {@code erlang-cookie} of the Secret with the stack's name.
+     * Sets the Secret with the Erlang cookie, the shared secret with which nodes and CLI tools authenticate to each other.
+     * Default: the key {@code erlang-cookie} of the Secret with the stack's name.
      */
     public RabbitMqStack cookie(String secret, String key) {
         return record(COOKIE, Env.SecretKey.of(secret, key, OF_COOKIE), secret, key);
     }
 
     /**
-     * Sets the first user, who may do everything. The cluster stores the password at its first start; change it later
-     * with {@code rabbitmqctl change_password}. Default: {@code admin}, with the key {@code password} of the Secret with
-     * the stack's name.
+     * Sets the default user, an administrator, and the Secret with its password. RabbitMQ reads the password only at the
+     * first start; rotate it with {@code rabbitmqctl change_password}. Default: {@code admin}, with the key
+     * {@code password} of the Secret with the stack's name.
      */
     public RabbitMqStack admin(String name, String secret, String key) {
         return record(ADMIN, name, name, secret, key)
@@ -105,16 +105,16 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     /**
-     * Sets virtual hosts, policies, exchanges and queues in the format of {@code rabbitmqctl export_definitions}, and a
-     * Secret with users and permissions in the same format. Each node reads them at each start. There is no
-     * {@link #admin} then.
+     * Imports definitions at every node start: virtual hosts, policies, exchanges and queues from a JSON string, and users
+     * and permissions from a Secret. Both use the format of {@code rabbitmqctl export_definitions}. RabbitMQ then does not
+     * create the {@link #admin} user.
      *
-     * @param json the text of the file, without users
-     * @param secret an existing one
-     * @param key of the Secret, whose value is such a text with {@code users} and {@code permissions}
+     * @param json the definitions as inline JSON, without users
+     * @param secret an existing Secret
+     * @param key the Secret's key, whose value is a definitions file with {@code users} and {@code permissions}
      */
     public RabbitMqStack definitions(String json, String secret, String key) {
-        // Some editors begin a file with a mark that JSON does not allow.
+        // Some editors write a byte order mark, which JSON does not allow.
         String text = json != null && json.startsWith("\uFEFF") ? json.substring(1) : json;
         return record(DEFINITIONS, text, text, secret, key)
                 .record(USERS, Env.SecretKey.of(secret, key, OF_USERS), text, secret, key);
@@ -130,60 +130,61 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     /**
-     * Encrypts the traffic of clients, and closes the ports without encryption. Nodes speak to each other as before.
-     * {@link #certificateNames} lists the names that the certificate needs.
+     * Enables TLS for clients and the management UI, and closes their plaintext ports. Inter-node traffic stays
+     * unencrypted. {@link #certificateNames} lists the DNS names that the certificate needs.
      *
-     * @param secret an existing one of type {@code kubernetes.io/tls}, with the keys {@code tls.crt}, {@code tls.key}
-     *     and {@code ca.crt}, as cert-manager makes them
+     * @param secret an existing Secret of type {@code kubernetes.io/tls}, with the keys {@code tls.crt}, {@code tls.key}
+     *     and {@code ca.crt}, as cert-manager creates it
      */
     public RabbitMqStack tls(String secret) {
         return record(TLS, Env.SecretKey.of(secret, "tls.crt"), secret);
     }
 
     /**
-     * Lets cert-manager make the certificate of {@link #tls}, with the names, the key and the usages that the servers need,
-     * and renew it. It fills the Secret, and replaces what the Secret holds.
+     * Has cert-manager issue and renew the certificate for {@link #tls}, with the DNS names, key format and usages that
+     * RabbitMQ needs. cert-manager overwrites the Secret.
      *
-     * @param issuer of an authority of your own, since public ones sign no names of a cluster
+     * @param issuer an issuer for a private CA, because public CAs do not sign cluster-internal names
      */
     public RabbitMqStack certificateFrom(Issuer issuer) {
         return issuer(issuer);
     }
 
     /**
-     * Keeps port 5672, without encryption, open beside that of {@link #tls}, until all clients have changed over.
+     * Keeps the plaintext ports, such as 5672, open next to those of {@link #tls}, until all clients have migrated to TLS.
      */
     public RabbitMqStack alsoWithoutTls() {
         return record(PLAIN_TOO, true);
     }
 
     /**
-     * Enables a plugin of the image, such as {@code rabbitmq_shovel}, besides those for management and metrics. Clients can
-     * then connect to the ports of {@code rabbitmq_mqtt}, {@code rabbitmq_stomp} and {@code rabbitmq_stream}.
+     * Enables a plugin that the image includes, such as {@code rabbitmq_shovel}. The management and Prometheus plugins are
+     * always enabled. For {@code rabbitmq_mqtt}, {@code rabbitmq_stomp} and {@code rabbitmq_stream}, the stack also exposes
+     * the client ports.
      */
     public RabbitMqStack plugin(String name) {
         return put(PLUGIN, name, name);
     }
 
-    /** Sets a line of {@code rabbitmq.conf}, or replaces a computed or an earlier one. */
+    /** Sets a setting in {@code rabbitmq.conf}, or overrides a computed or earlier value. */
     public RabbitMqStack config(String key, String value) {
         return put(CONFIG, entry(key, value), key, value);
     }
 
     /**
-     * Goes on with the volumes of a release of Bitnami's chart, online and one pod after the other. The stack is called
-     * like the release's client Service, and the {@link #image} has the version that runs now.
+     * Migrates a release of Bitnami's Helm chart in place: reuses its PVCs and replaces its pods in a rolling update. Name
+     * the stack after the release's client Service, and set {@link #image} to the version that is running.
      *
-     * <p>Selectors, labels, user, and the Secret with cookie and password are those of the chart then. Queues are
-     * classic where clients do not name a type, as before.
+     * <p>The stack keeps the chart's selectors, labels, user id, and its Secret with cookie and password. The default queue
+     * type stays classic.
      */
     public RabbitMqStack takesOver(BitnamiRelease release) {
         return takeOver(release);
     }
 
     /**
-     * The DNS names that the certificate of {@link #tls} needs: a wildcard for all nodes, and the client Service. The
-     * certificate stays valid when the number of nodes changes.
+     * Returns the DNS names (SANs) that the certificate for {@link #tls} needs: a wildcard for all nodes, and the client
+     * Service. The certificate stays valid when you scale the cluster.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -222,7 +223,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         return new RabbitMqStack(options);
     }
 
-    /** Ports with TLS are called like those without, and an s. The users of definitions are in a text of their own. */
+    /** TLS port names end in {@code s}. With definitions, the password is inside the JSON, so no Secret key holds it. */
     @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         Options options = settings.options();
@@ -236,9 +237,9 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 tls,
                 ClientNeeds.only(options.get(ADMIN), hasDefinitions ? null : options.get(PASSWORD)),
                 hasDefinitions
-                        ? "call .tls(secret) to encrypt. The file of .definitions may have hashes of passwords, so name a"
+                        ? "call .tls(secret) for TLS. The Secret of .definitions may contain only password hashes, so use a"
                                 + " Secret with the user's password: .envFromSecret(name, secret, key)"
-                        : "call .tls(secret) to encrypt, .admin(name, secret, key) for the first user");
+                        : "call .tls(secret) for TLS, or .admin(name, secret, key) for the default user");
     }
 
     @Override
@@ -256,7 +257,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         new RabbitMqChecks(settings, report).run();
     }
 
-    /** Also that of the tests. */
+    /** The oldest supported version, which is also the oldest that the tests run. */
     @Override
     protected Version oldest() {
         return Version.of(3, 10, 0);
@@ -277,25 +278,25 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         String amqp = tls == null ? "amqp" : "amqps";
         Env.SecretKey cookie = options.get(COOKIE);
         CustomStack node = members.user(settings.user(999))
-                // Below it, each node has a folder with its full name.
+                // Each node has a subdirectory with its full node name.
                 .data(isTakenOver(options) ? FOLDER_OF_CHART : RabbitMq.HOME + "/mnesia")
-                // The image's own, which the bootstrap gate has to name.
+                // The image's default command, spelled out because the bootstrap gate wraps it.
                 .command("docker-entrypoint.sh", "rabbitmq-server")
                 .port(amqp, tls == null ? 5672 : AMQPS)
                 .port(MANAGEMENT, tls == null ? 15672 : MANAGEMENT_TLS)
                 .port("epmd", 4369, Port.Role.PEER)
                 .port("cluster-rpc", 25672, Port.Role.PEER)
-                // Nodes answer rabbitmqctl in other pods there. Source: RabbitMQ documentation, networking.
+                // Nodes connect back to rabbitmqctl in other pods on this port. Source: RabbitMQ documentation, networking.
                 .port("cli", 35672, Port.Role.PEER)
                 .port("prometheus", 15692, Port.Role.METRICS)
                 .env(RabbitMq.LONG_NAMES, "true")
                 .env(RabbitMq.NODE_NAME, Peers.self("rabbit@{host}"))
-                // Erlang refuses a file that a group can read.
+                // Erlang rejects a cookie file that is group-readable.
                 .secretFile(RabbitMq.COOKIE, cookie.secret(), cookie.key())
                 .file(FOLDER + "enabled_plugins", config.plugins())
                 .file(FOLDER + "conf.d/90-stack.conf", config.text(), config.nodes())
-                // It asks for no other node, so all can start together, and it runs no command, which would join the
-                // cluster each time. Source: RabbitMQ documentation, monitoring: health checks as probes.
+                // A TCP probe depends on no other node, so all can start together. A CLI probe would connect to the Erlang
+                // cluster on every run. Source: RabbitMQ documentation, monitoring: health checks as probes.
                 .readiness(Probe.tcp(amqp))
                 .beforeStop("sh", "-c", stop(settings))
                 .grace(PATIENCE + 60);
@@ -315,15 +316,15 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
             return node.env("RABBITMQ_DEFAULT_USER", options.get(ADMIN))
                     .env("RABBITMQ_DEFAULT_PASS", options.get(PASSWORD));
         }
-        // They are read in the order of their names, and permissions need the virtual hosts.
+        // The files are imported in alphabetical order, and permissions refer to the virtual hosts.
         Env.SecretKey users = options.get(USERS);
         return node.file(DEFINITIONS_FOLDER + "/1-definitions.json", definitions)
                 .secretFile(DEFINITIONS_FOLDER + "/2-users.json", users.secret(), users.key());
     }
 
     /**
-     * Source: rabbitmq/cluster-operator internal/resource/statefulset.go. A node alone has nobody to wait for, and one that
-     * has left the cluster cannot be drained.
+     * The preStop command. A single node has no quorum to wait for, and a node that has left the cluster cannot be drained.
+     * Source: rabbitmq/cluster-operator internal/resource/statefulset.go.
      */
     private static String stop(Settings settings) {
         String wait = "rabbitmq-upgrade await_online_quorum_plus_one -t " + PATIENCE + "; ";

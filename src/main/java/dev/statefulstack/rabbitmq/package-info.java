@@ -1,4 +1,4 @@
-/** RabbitMQ. */
+/** The RabbitMQ stack, with its manifest checks, change plans and diagnostics. */
 @NullMarked
 package dev.statefulstack.rabbitmq;
 

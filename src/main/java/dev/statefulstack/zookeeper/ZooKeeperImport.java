@@ -2,7 +2,7 @@ package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.adopt.ImportBase;
 
-/** Which options of the stack stand for what ZooKeeper's servers have in manifests that run already. */
+/** Translates existing ZooKeeper manifests into stack options, for {@code import}. */
 public final class ZooKeeperImport extends ImportBase<ZooKeeperStack> {
     /** Source of the variables: 31z4/zookeeper-docker 3.9.4/Dockerfile, apache/zookeeper bin/zkEnv.sh. */
     public ZooKeeperImport() {
@@ -29,8 +29,8 @@ public final class ZooKeeperImport extends ImportBase<ZooKeeperStack> {
                 variable,
                 inChart,
                 (member, calls, value) -> calls.note(variable + "=" + value
-                        + ", which the official image does not read: it takes such lines from"
-                        + " ZOO_CFG_EXTRA, which .edit(StatefulSet.class, ...) changes"));
+                        + ", which the official image does not read: add the setting to"
+                        + " ZOO_CFG_EXTRA with .edit(StatefulSet.class, ...)"));
     }
 
     @Override

@@ -14,15 +14,15 @@ final class ZooKeeperSignals {
                             "NoLeader",
                             3,
                             "count(up{$own} == 1)\nunless on () synced_followers{$own}",
-                            "No server leads the ensemble.",
-                            "Clients can neither read nor write. More than half of the servers must run.")
+                            "The ZooKeeper ensemble has no leader.",
+                            "Clients can neither read nor write. A majority of the servers must be running.")
                     .exceptIfUnread(),
             Alert.warning(
                             "FollowersBehind",
                             5,
                             "max(synced_followers{$own}) + 1 < max(quorum_size{$own})",
-                            "Some servers do not follow the leader.",
-                            "With one more failure, the ensemble can lose its majority.")
+                            "Some followers are not in sync with the leader.",
+                            "With one more failure, the ensemble can lose its quorum.")
                     .exceptInUpdates());
 
     private static final List<Panel> PANELS = List.of(

@@ -13,10 +13,10 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 
-/** An Apache ZooKeeper ensemble. The servers' ids, their list and the place of the logs are computed. */
+/** An Apache ZooKeeper ensemble. The stack computes each server's {@code myid}, the server list and the data directories. */
 @CheckReturnValue
 public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
-    /** It opens the port 7000. Source: ZooKeeper Monitor Guide. */
+    /** The Prometheus metrics provider, which listens on port 7000. Source: ZooKeeper Monitor Guide. */
     private static final String METRICS =
             "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 
@@ -31,21 +31,21 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
         super(ZooKeeper.SPEC, options);
     }
 
-    /** An ensemble called {@code name}, which is also the name of its client Service and StatefulSet. */
+    /** Creates a ZooKeeper stack. Its client Service and StatefulSet are also called {@code name}. */
     public static ZooKeeperStack named(String name) {
         return new ZooKeeperStack(options(name, ZooKeeper.SPEC.defaultImage(), "10Gi", "500m", "2Gi"));
     }
 
-    /** The address that clients connect to: {@code zookeeper.production.svc.cluster.local:2181}. */
+    /** Returns the connect string for clients: {@code zookeeper.production.svc.cluster.local:2181}. */
     public String connectString() {
         return clientView().address();
     }
 
     /**
-     * Goes on with the volumes of a release of Bitnami's chart, online and one pod after the other. The stack is called
-     * like the release's client Service, and the {@link #image} has the version that runs now.
+     * Migrates a release of Bitnami's Helm chart in place: reuses its PVCs and replaces its pods in a rolling update. Name
+     * the stack after the release's client Service, and set {@link #image} to the version that is running.
      *
-     * <p>Selectors, labels, user and directories are those of the chart then.
+     * <p>The stack keeps the chart's selectors, labels, user id and directories.
      */
     public ZooKeeperStack takesOver(BitnamiRelease release) {
         return takeOver(release);
@@ -59,10 +59,10 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
     @Override
     protected CustomStack members(CustomStack members, Settings settings) {
         boolean taken = settings.release() != null;
-        // Bitnami's chart has snapshots and logs in one folder, and the server does not start where they have moved
-        // apart.
+        // Bitnami's chart keeps snapshots and transaction logs in one directory, and the server does not start if they
+        // are separated later.
         String logs = taken ? "/data/data" : "/data/log";
-        // The image lets only its own user write its configuration. Source: 31z4/zookeeper-docker 3.9.4/Dockerfile.
+        // Only the image's default user can write to /conf. Source: 31z4/zookeeper-docker 3.9.4/Dockerfile.
         boolean otherUser = taken || settings.site().givesUsers();
         String before = otherUser ? "cp -R /conf /tmp; " : "";
         CustomStack described = members.user(settings.user(1000))
@@ -70,7 +70,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
                 .port("client", 2181)
                 .port("server", 2888, Port.Role.PEER)
                 .port("leader-election", 3888, Port.Role.PEER)
-                // Ids count from 1 and the pods' names from 0.
+                // Server ids start at 1, pod ordinals at 0.
                 .env(
                         "ZOO_SERVERS",
                         Peers.all("server.{id}={host}:{port:server}:{port:leader-election};{port:client}")
@@ -88,7 +88,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
                 .env("ZOO_STANDALONE_ENABLED", "false")
                 .env("ZOO_4LW_COMMANDS_WHITELIST", "srvr,ruok,mntr")
                 .env("ZOO_AUTOPURGE_PURGEINTERVAL", "24")
-                // Ready with a majority, alive without one.
+                // Readiness needs a quorum; liveness does not.
                 .readiness(Probe.exec("sh", "-c", "echo srvr | nc localhost 2181 | grep -q Mode:"))
                 .liveness(Probe.exec("sh", "-c", "echo ruok | nc localhost 2181 | grep -q imok")
                         .failures(6));

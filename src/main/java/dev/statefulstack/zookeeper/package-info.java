@@ -1,4 +1,4 @@
-/** Apache ZooKeeper. */
+/** The Apache ZooKeeper stack, with its manifest checks, change plans and diagnostics. */
 @NullMarked
 package dev.statefulstack.zookeeper;
 
