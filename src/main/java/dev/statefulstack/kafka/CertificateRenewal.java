@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Lets brokers read renewed certificates each day, without a restart: they read a file again when the reference to it is
- * written again. Kafka stores the reference, never the key. Source: KAFKA-14136; 3.9.1 and 4.4.0, tried.
+ * The CronJob that makes brokers reload renewed certificates daily, without a restart: a broker rereads a file when its
+ * reference is set again. Kafka stores the reference, never the key. Source: KAFKA-14136; tested on 3.9.1 and 4.4.0.
  */
 final class CertificateRenewal {
     static final String PURPOSE = "certificates";
 
-    /** At night, and not with whatever else runs at a full hour. */
+    /** At night, and off the full hour, when many other jobs run. */
     private static final String DAILY = "17 3 * * *";
 
     private CertificateRenewal() {}

@@ -15,13 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The passwords and certificates of Kafka's nodes. A node reads its JAAS configuration when it starts, and one with another
- * member password than the rest never finishes starting. Source: Kafka 4.4.0, tried.
+ * The passwords and certificates of Kafka nodes. A node reads its JAAS configuration at startup, and never finishes
+ * starting if its inter-node password differs from the other nodes'. Source: tested on Kafka 4.4.0.
  */
 final class KafkaCredentials {
     private static final Credential CLUSTER_ID = Credential.of("cluster id", Read.BOOTSTRAP)
             .variables(KafkaChange.CLUSTER_VARIABLE + "|KAFKA_KRAFT_CLUSTER_ID")
-            .how("keep the cluster id: the disks have it, and nodes with another one stop");
+            .how("keep the cluster id: the volumes store it, and a node with a different id exits");
 
     private static final Pattern SETTING = Pattern.compile("KAFKA_(?:CFG_)?(?:LISTENER_NAME_(\\w+?)_)?"
             + "(PLAIN_SASL_JAAS_CONFIG|SSL_(?:KEY|TRUST)STORE_(?:KEY|CERTIFICATE_CHAIN|CERTIFICATES|LOCATION))");
@@ -31,7 +31,7 @@ final class KafkaCredentials {
     private static final Pattern USER = Pattern.compile("\\buser_([^=\\s]+)=\"([^\"]*)\"");
     private static final Pattern JAAS_FILE = Pattern.compile("-Djava\\.security\\.auth\\.login\\.config=(\\S+)");
 
-    /** What the config providers and Kubernetes replace. Source: KIP-297. */
+    /** References that config providers and Kubernetes expand. Source: KIP-297. */
     private static final Pattern IN_DIRECTORY = Pattern.compile("\\$\\{\\w+:(/[^:]+):([^}]+)}");
 
     private static final Pattern IN_VARIABLE = Pattern.compile("\\$(?:\\(|\\{env:)(\\w+)[)}]");
@@ -148,7 +148,7 @@ final class KafkaCredentials {
                 .how("the CronJob reloads it within a day");
         credential =
                 value.startsWith("/") ? credential.files(value) : locate(value).apply(credential);
-        // What a truststore in JKS or PKCS#12 holds cannot be seen.
+        // The content of a JKS or PKCS#12 truststore is not inspected.
         all.add(setting.endsWith("CERTIFICATES") && isOfMembers(listener) ? credential.membersCa() : credential);
     }
 

@@ -6,7 +6,7 @@ import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What {@code doctor --ask-servers} asks a broker. Dedicated controllers have no listener for the tools, so brokers answer for them. */
+/** The queries of {@code doctor --ask-servers}. They run on brokers, because dedicated controllers have no listener for the tools. */
 final class KafkaHealth {
     private static final long MAX_LAG_MILLIS = 10_000;
 
@@ -69,9 +69,9 @@ final class KafkaHealth {
         for (Voter voter : voters) {
             if (voter.lag() > 0 && now - voter.caughtUp() >= MAX_LAG_MILLIS) {
                 String pod = pod(server, voter.id());
-                // Each broker sees other numbers, and one finding is enough.
+                // The message has no lag figures: they differ per broker, and one finding is enough.
                 String what = "voter " + voter.id() + (pod.isEmpty() ? "" : " (" + pod + ")")
-                        + " does not keep up with the leader of the metadata quorum";
+                        + " lags behind the leader of the KRaft quorum";
                 boolean isOfSet =
                         pod.replaceFirst("-\\d+$", "").equals(server.set().name());
                 facts.add(Fact.problem(what).about(isOfSet ? pod : Fact.CLUSTER));
@@ -97,7 +97,7 @@ final class KafkaHealth {
                 .toList();
         return strays.isEmpty()
                 ? List.of()
-                : List.of(Fact.problem("the cluster's metadata does not know partitions that this broker holds: "
+                : List.of(Fact.problem("this broker has stray partitions that are not in the cluster metadata: "
                                 + strays.get(0) + (strays.size() > 1 ? " and " + (strays.size() - 1) + " more" : ""))
                         .why("either they were deleted or reassigned while the broker was down, or empty controllers"
                                 + " have replaced the metadata. If topics are missing, these directories may be the"
