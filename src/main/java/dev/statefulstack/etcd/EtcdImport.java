@@ -29,7 +29,8 @@ public final class EtcdImport extends ImportBase<EtcdStack> {
     /** In revision mode, the retention is a number of revisions instead of a duration. */
     private static void history(Member member, Calls calls, String value) {
         if ((member.env("ETCD_AUTO_COMPACTION_MODE") + member.argument("--auto-compaction-mode")).equals("revision")) {
-            calls.note("auto-compaction that keeps " + value + " revisions: the stack compacts by age, with .history(time)");
+            calls.note("auto-compaction that keeps " + value + (value.equals("1") ? " revision" : " revisions")
+                    + ": the stack compacts by age, with .history(time)");
         } else {
             calls.add("history", value);
         }

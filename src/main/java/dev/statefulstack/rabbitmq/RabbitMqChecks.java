@@ -7,6 +7,7 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.ServerSettings;
+import dev.statefulstack.rules.SettingRules;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
@@ -92,7 +93,8 @@ final class RabbitMqChecks extends ChecksBase {
         String what = remark.what().replace("setting plugin", "plugin");
         if (remark.meant().isEmpty()) {
             String others = key.startsWith(PLUGIN) ? ", unless the image has it" : ", unless a plugin reads it";
-            add(UNKNOWN, about, what, remark.fix().startsWith("check") ? "check the name" + others : remark.fix());
+            boolean isUnknown = remark.rule().id().equals(SettingRules.UNKNOWN.id());
+            add(UNKNOWN, about, what, isUnknown ? "check the name" + others : remark.fix());
         } else {
             add(
                     UNKNOWN,

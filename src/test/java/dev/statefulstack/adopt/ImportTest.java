@@ -597,7 +597,7 @@ class ImportTest {
                 """).contains(" ETCD_NAME,");
         assertThat(made(yaml)).contains("--auto-compaction-retention=1\n");
         assertThat(script(yaml.replace("[--name=$(ME)]", "[--auto-compaction-mode=revision]")))
-                .contains("a history of 1 revisions")
+                .contains("auto-compaction that keeps 1 revision:")
                 .doesNotContain(".history(\"1\")");
     }
 

@@ -209,7 +209,7 @@ class CassandraBadInputTest {
                         GOOD.dataCenter("dc1", dc -> dc.initialReplicas(0)),
                         "cassandra-founding-replicas-out-of-range",
                         "dc -> dc.initialReplicas(0)"),
-                error(GOOD.laterRack("r1"), "cassandra-seeds-missing", "every rack of dc1 is a later one"),
+                error(GOOD.laterRack("r1"), "cassandra-seeds-missing", "every rack of dc1 is a .laterRack(...)"),
                 error(
                         GOOD.replicas(1).dataCenter("dc1", dc -> dc).dataCenter("dc2", dc -> dc),
                         "cassandra-all-seeds",
@@ -378,7 +378,7 @@ class CassandraBadInputTest {
                                         "cassandra-headless",
                                         s -> s.getSpec().setIpFamilies(new ArrayList<>(List.of("IPv6")))),
                         "cassandra-ipv6-auto",
-                        "cassandra-headless is of IPv6"),
+                        "cassandra-headless uses IPv6"),
                 // memory and disk
                 error(withoutEnv("MAX_HEAP_SIZE"), "cassandra-heap-unset", "MAX_HEAP_SIZE is not set"),
                 error(withEnv("MAX_HEAP_SIZE", "half"), "cassandra-heap-unset", "'half'"),
@@ -583,8 +583,8 @@ class CassandraBadInputTest {
         assertThat(GOOD.initialReplicas(5).findings().get(0).toString()).matches("""
                         error  cassandra-new-pod-is-seed  cassandra: \\.initialReplicas\\(5\\)  \\(CassandraBadInputTest\\.java:\\d+\\)
                           cassandra was bootstrapped with 5 pods and has 3
-                          why: a new pod that is in the list of seeds does not stream data when it joins, so reads silently miss rows
-                          fix: when the pods that leave are decommissioned, call \\.initialReplicas\\(3\\), which leaves the list of seeds as it is now
+                          why: a new pod that is a seed node does not stream data when it joins, so reads silently miss rows
+                          fix: after you have decommissioned the removed pods, call \\.initialReplicas\\(3\\), which keeps the current seed list
                           source: apache/cassandra service/StorageService\\.java; kubernetes/examples issue 175""");
     }
 }

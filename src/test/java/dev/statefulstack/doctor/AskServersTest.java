@@ -99,13 +99,13 @@ class AskServersTest {
             String behind = good.replace("1798281426500", caughtUp);
             for (String answer : List.of(behind, behind.replaceAll("A{22}|DirectoryId", ""))) {
                 assertThat(ask(kafka, program, pod -> answer))
-                        .containsPattern("cause: pod kafka-0: .*voter 0 \\(kafka-0\\) does not keep up")
-                        .containsOnlyOnce("does not keep up");
+                        .containsPattern("cause: pod kafka-0: .*voter 0 \\(kafka-0\\) lags behind")
+                        .containsOnlyOnce("lags behind");
             }
         }
         String stray = "/var/lib/kafka/data/kafka-log/orders-0.5d1f-stray\n";
         assertThat(ask(kafka, program, pod -> good + (pod.equals("kafka-2") ? stray + stray : "") + "checked\n"))
-                .containsPattern("cause: pod kafka-2: .*this broker holds: " + stray)
+                .containsPattern("cause: pod kafka-2: .*not in the cluster metadata: " + stray)
                 .contains("keep the volume");
         assertThat(ask(kafka, program, pod -> "Error: Timed out waiting for a node assignment."))
                 .doesNotContain("cause:")
@@ -192,7 +192,7 @@ class AskServersTest {
                         "rabbitmqctl cluster_status --formatter json",
                         pod -> pod.equals("rabbitmq-0") ? alone : status.formatted("\"a\",\"b\",\"c\"")))
                 .contains(
-                        "rabbitmqctl: rabbitmq-0 is a cluster of its own: clients that reach it do not see the others' queues");
+                        "rabbitmqctl: rabbitmq-0 has formed a separate cluster: its clients do not see the other nodes' queues");
 
         AnyStack valkey = StatefulStack.valkey("cache").namespace("production");
         String lost = "# Sentinel\r\nmaster0:name=cache,status=odown,address=cache-0:6379,slaves=2,sentinels=3\r\n";

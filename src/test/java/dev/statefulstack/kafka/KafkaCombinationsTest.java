@@ -63,7 +63,7 @@ class KafkaCombinationsTest {
                         stack.tls("kafka-tls").config("listener.name.controller.ssl.client.auth", "required"),
                         "kafka-listener-config-unread",
                         "the listener CONTROLLER speaks PLAINTEXT",
-                        "the quorum is plaintext"),
+                        "the controller listener is never encrypted"),
                 error(
                         stack.config("listener.name.client.ssl.client.auth", "required"),
                         "kafka-listener-config-unread",
@@ -86,7 +86,7 @@ class KafkaCombinationsTest {
                 error(
                         stack.config("listener.name.clients.max.connections", "9"),
                         "kafka-listener-config-unread",
-                        "there is no such listener; there are CLIENT, INTERNAL, CONTROLLER"));
+                        "there is no such listener; the listeners are CLIENT, INTERNAL, CONTROLLER"));
     }
 
     @ParameterizedTest

@@ -215,12 +215,12 @@ class KafkaEditsTest {
                 error(
                         voters(voter(0, 0), voter(1, 1), "2@kafka.production.svc.cluster.local:9093"),
                         "kafka-voter-is-no-node",
-                        "'kafka' is not a voting node"),
+                        "'kafka' is not a controller"),
                 error(
                         voters(voter(0, 0), voter(1, 1), "2@kafka-2" + DOMAIN + ":9092"),
                         "kafka-voter-is-no-node",
                         "its controller listens on 9093"),
-                error(with("KAFKA_NODE_ID", "1"), "kafka-node-id-shared", "the id 1 is that of a node of kafka too"),
+                error(with("KAFKA_NODE_ID", "1"), "kafka-node-id-shared", "the node id 1 is also used in kafka"),
                 error(
                         DEDICATED.edit(
                                 StatefulSet.class,
@@ -250,11 +250,11 @@ class KafkaEditsTest {
                 error(
                         advertised("CLIENT://0.0.0.0:9092,INTERNAL://" + OWN + ":9091"),
                         "kafka-advertised-not-own",
-                        "0.0.0.0:9092 is no address"),
+                        "0.0.0.0:9092 is not an address"),
                 error(
                         advertised("CLIENT://kafka.example.com:9092,INTERNAL://" + OWN + ":9091"),
                         "kafka-advertised-not-own",
-                        "the same for all 3 nodes"),
+                        "the same for all 3 brokers"),
                 error(
                         advertised("CLIENT://" + OWN + ":30092,INTERNAL://" + OWN + ":9091"),
                         "kafka-advertised-port",
@@ -320,7 +320,7 @@ class KafkaEditsTest {
                                 "CLIENT://:9092,INTERNAL://:9091,CONTROLLER://:9093"),
                         "kafka-listener-role",
                         "CONTROLLER is in listeners"),
-                error(advertised("CLIENT://" + OWN + ":9092"), "kafka-listener-role", "INTERNAL is between brokers"),
+                error(advertised("CLIENT://" + OWN + ":9092"), "kafka-listener-role", "INTERNAL is the inter-broker listener"),
                 error(
                         advertised("CLIENT://" + OWN + ":9092,INTERNAL://" + OWN + ":9091,EXTERNAL://" + OWN + ":9094"),
                         "kafka-listener-role",
@@ -332,10 +332,10 @@ class KafkaEditsTest {
                 error(
                         with("KAFKA_LOG_DIRS", "/var/lib/kafka/data"),
                         "kafka-log-dirs-is-mount",
-                        "/var/lib/kafka/data is the mount of 'data'",
+                        "/var/lib/kafka/data is the mount point of the volume 'data'",
                         "/var/lib/kafka/data/kafka-log"),
                 error(with("KAFKA_LOG_DIRS", "/var/lib/kafka/data/"), "kafka-log-dirs-is-mount", "'data'"),
-                error(with("KAFKA_LOG_DIRS", "/srv/kafka"), "kafka-data-not-on-volume", "/srv/kafka is below no mount"),
+                error(with("KAFKA_LOG_DIRS", "/srv/kafka"), "kafka-data-not-on-volume", "/srv/kafka is not on a mounted volume"),
                 error(with("KAFKA_LOG_DIRS", "/tmp/kafka"), "kafka-data-not-on-volume", "the volume 'tmp'"),
                 error(
                         without(GOOD, "kafka", "KAFKA_LOG_DIRS"),
@@ -357,11 +357,11 @@ class KafkaEditsTest {
                 error(
                         with("KAFKA_DEFAULT_REPLICATION_FACTOR", "5"),
                         "kafka-replication-over-brokers",
-                        "default.replication.factor is 5, and there are 3 brokers"),
+                        "default.replication.factor is 5, and the cluster has 3 brokers"),
                 error(
                         without(GOOD.replicas(1), "kafka", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"),
                         "kafka-replication-over-brokers",
-                        "offsets.topic.replication.factor is 3, and there are 1 brokers"),
+                        "offsets.topic.replication.factor is 3, and the cluster has 1 broker"),
                 error(
                         with("KAFKA_MIN_INSYNC_REPLICAS", "4"),
                         "kafka-min-isr-over-replicas",
@@ -378,7 +378,7 @@ class KafkaEditsTest {
                 error(
                         edited(set -> set.getSpec().setPodManagementPolicy("OrderedReady")),
                         "kafka-ordered-start",
-                        "3 nodes start one after the other",
+                        "3 pods start one after the other",
                         "podManagementPolicy: Parallel"),
                 error(
                         edited(set -> set.getSpec().setPodManagementPolicy(null)),
@@ -390,7 +390,7 @@ class KafkaEditsTest {
                             container(set).getLivenessProbe().getTcpSocket().setPort(new IntOrString("kafka"));
                         }),
                         "kafka-liveness-without-startup",
-                        "the liveness probe asks the port kafka"),
+                        "the liveness probe checks the port kafka"),
                 error(
                         edited(set -> runs(
                                 container(set).getLivenessProbe(),

@@ -79,10 +79,10 @@ class KafkaOutsideTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            $(POD_NAME).example.com:31090          | LoadBalancer | port: 9094                        | 31090, and its Service opens 9094
-            $(POD_NAME).example.com:9094           | LoadBalancer | port: 443, targetPort: world      | 9094, and its Service opens 443
-            kafka.example.com:3109$(KAFKA_NODE_ID) | NodePort     | port: 9094, nodePort: 3119#       | 31090, and its Service opens 31190
-            $(HOST_IP):9094                        | NodePort     | port: 9094, nodePort: 31090       | 9094, and its Service opens 31090
+            $(POD_NAME).example.com:31090          | LoadBalancer | port: 9094                        | 31090, and its Service exposes 9094
+            $(POD_NAME).example.com:9094           | LoadBalancer | port: 443, targetPort: world      | 9094, and its Service exposes 443
+            kafka.example.com:3109$(KAFKA_NODE_ID) | NodePort     | port: 9094, nodePort: 3119#       | 31090, and its Service exposes 31190
+            $(HOST_IP):9094                        | NodePort     | port: 9094, nodePort: 31090       | 9094, and its Service exposes 31090
             """)
     void aPortThatNobodyOpensIsAnError(String advertised, String type, String port, String what) {
         assertThat(findings(advertised, services(type, port))).singleElement().satisfies(finding -> {
@@ -98,7 +98,7 @@ class KafkaOutsideTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.severity()).hasToString("warning");
-                    assertThat(finding.what()).contains("kafka-1 advertises the port 9094, and no Service opens one");
+                    assertThat(finding.what()).contains("kafka-1 advertises the port 9094, and no Service exposes a port");
                 });
     }
 

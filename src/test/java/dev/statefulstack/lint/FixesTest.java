@@ -75,7 +75,7 @@ class FixesTest {
 
     @Test
     void aManifestOfAStackIsMendedInJava() {
-        assertThat(fix("statefulstack")).isEqualTo("call .replicas(n), from which it is computed");
+        assertThat(fix("statefulstack")).isEqualTo("call .replicas(n), which computes the replication factors");
     }
 
     /** The texts of every class that reports on manifests, in every branch of it, whether an example reaches it or not. */

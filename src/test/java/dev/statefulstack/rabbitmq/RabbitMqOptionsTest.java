@@ -84,7 +84,7 @@ class RabbitMqOptionsTest {
         } else {
             assertThat(found).singleElement().satisfies(finding -> {
                 assertThat(finding.severity()).isEqualTo(Severity.ERROR);
-                assertThat(finding.what()).isEqualTo("the text is not JSON: " + problem);
+                assertThat(finding.what()).isEqualTo("the definitions are not JSON: " + problem);
             });
         }
     }
@@ -130,7 +130,7 @@ class RabbitMqOptionsTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-                    assertThat(finding.what()).contains("has no effect: the users are those of .definitions");
+                    assertThat(finding.what()).contains("has no effect: with .definitions, the users come from its Secret");
                     assertThat(finding.fix()).isEqualTo("remove it, and add the user to the Secret of .definitions");
                 });
         assertThatThrownBy(() -> stack.clientView().password("shop"))
