@@ -998,8 +998,8 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "After three hours they get no more hints, and need a repair. With one more node down, QUORUM fails. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/cassandra: The ring has {{ $value }} nodes that others cannot reach."
+        description: "After three hours, hints are no longer stored for them, and they need a repair. With one more node down, QUORUM fails. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/cassandra: Cassandra nodes that gossip reports as down: {{ $value }}."
       alert: CassandraNodesDown
       expr: |-
         (max(cassandra_failuredetector_downendpointcount{namespace="production",service=~"cassandra-headless"}) > 0)
@@ -1022,7 +1022,7 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "Deleted rows return if none succeeds within gc_grace_seconds. The log of the pod has the cause. To look: statefulstack doctor -n production --ask-servers"
+        description: "Deleted rows reappear if no repair succeeds within gc_grace_seconds. The pod's log has the cause. To look: statefulstack doctor -n production --ask-servers"
         summary: "production/cassandra: A repair of {{ $labels.pod }} has failed."
       alert: CassandraRepairsFail
       expr: |-

@@ -390,8 +390,8 @@ spec:
         severity: critical
         stack: etcd
       annotations:
-        description: "Its clients can neither read nor write. More than half of the members must run and reach each other. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/etcd: {{ $labels.pod }} knows no leader."
+        description: "Its clients can neither read nor write. A majority of the members must be running and reach each other. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: {{ $labels.pod }} has no leader."
       alert: EtcdNoLeader
       expr: etcd_server_has_leader{namespace="production",service=~"etcd-headless"} == 0
       for: 2m
@@ -412,8 +412,8 @@ spec:
         severity: warning
         stack: etcd
       annotations:
-        description: "At the quota, the cluster refuses all writes. Delete keys and run etcdctl defrag, or raise .quota(...). To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/etcd: The database of {{ $labels.pod }} takes more than 80% of its quota."
+        description: "At the quota, etcd raises the NOSPACE alarm and rejects all writes. Delete keys and run etcdctl defrag, or raise .quota(...). To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: The database of {{ $labels.pod }} uses more than 80% of its quota."
       alert: EtcdQuotaNearlyUsed
       expr: etcd_mvcc_db_total_size_in_bytes{namespace="production",service=~"etcd-headless"} / etcd_server_quota_backend_bytes{namespace="production",service=~"etcd-headless"} > 0.8
       for: 10m

@@ -1040,8 +1040,8 @@ spec:
         severity: critical
         stack: kafka
       annotations:
-        description: "Topics cannot change, and partitions of a lost broker get no new leader. More than half of the controllers must run. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/kafka: No controller leads the quorum."
+        description: "Topics cannot be changed, and partitions of a failed broker get no new leader. A majority of the controllers must be running. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: The KRaft quorum has no active controller."
       alert: KafkaNoController
       expr: |-
         sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="production",service=~"kafka-headless"}) == 0
@@ -1052,8 +1052,8 @@ spec:
         severity: critical
         stack: kafka
       annotations:
-        description: "Nobody can read or write them until a broker with their data is back. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/kafka: {{ $value }} partitions have no leader."
+        description: "Clients cannot read or write them until a broker with an in-sync replica is back. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: Offline partitions (without a leader): {{ $value }}."
       alert: KafkaPartitionsOffline
       expr: max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="production",service=~"kafka-headless"}) > 0
       for: 5m
@@ -1062,8 +1062,8 @@ spec:
         severity: critical
         stack: kafka
       annotations:
-        description: "Producers with acks=all get errors until the replicas are back. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/kafka: {{ $value }} partitions have fewer replicas in sync than min.insync.replicas."
+        description: "Producers with acks=all get errors until the replicas are in sync again. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: Partitions with an ISR smaller than min.insync.replicas: {{ $value }}."
       alert: KafkaWritesRefused
       expr: sum(kafka_server_replicamanager_underminisrpartitioncount{namespace="production",service=~"kafka-headless"}) > 0
       for: 5m
@@ -1072,8 +1072,8 @@ spec:
         severity: warning
         stack: kafka
       annotations:
-        description: "If one more broker stops, they refuse writes. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/kafka: {{ $value }} partitions have replicas that are not in sync."
+        description: "If one more broker stops, they reject writes with acks=all. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: Under-replicated partitions: {{ $value }}."
       alert: KafkaReplicasBehind
       expr: |-
         (sum(kafka_server_replicamanager_underreplicatedpartitions{namespace="production",service=~"kafka-headless"}) > 0)

@@ -390,8 +390,8 @@ data:
           stack: queue
           team: data
         annotations:
-          summary: "production/queue: {{ $labels.pod }} uses too much memory."
-          description: "All nodes block their publishers. Let consumers empty the queues, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
+          summary: "production/queue: {{ $labels.pod }} has a memory alarm: it is above its memory high watermark."
+          description: "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQDiskAlarm
         expr: rabbitmq_alarms_free_disk_space_watermark{namespace="production",service=~"queue-headless|queue-tls-probe"} == 1
         for: 2m
@@ -401,8 +401,8 @@ data:
           stack: queue
           team: data
         annotations:
-          summary: "production/queue: {{ $labels.pod }} has too little free disk."
-          description: "All nodes block their publishers. Let consumers empty the queues, or raise .storage(...). To look: statefulstack doctor -n production --ask-servers"
+          summary: "production/queue: {{ $labels.pod }} has a disk alarm: its free disk space is below the limit."
+          description: "All nodes block their publishers. Let consumers drain the queues, or raise .storage(...). To look: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQNodesApart
         expr: |-
           (rabbitmq_unreachable_cluster_peers_count{namespace="production",service=~"queue-headless|queue-tls-probe"} > 0)
@@ -414,8 +414,8 @@ data:
           stack: queue
           team: data
         annotations:
-          summary: "production/queue: {{ $labels.pod }} cannot reach {{ $value }} other nodes."
-          description: "Quorum queues stop when half of their nodes are away. To look: statefulstack doctor -n production --ask-servers"
+          summary: "production/queue: {{ $labels.pod }} cannot reach {{ $value }} of its cluster peers."
+          description: "A quorum queue is unavailable when half of its replicas are down. To look: statefulstack doctor -n production --ask-servers"
   scrape.yaml: |
     scrape_configs:
     - job_name: production/queue/prometheus

@@ -774,8 +774,8 @@ spec:
         severity: critical
         stack: rabbitmq
       annotations:
-        description: "All nodes block their publishers. Let consumers empty the queues, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/rabbitmq: {{ $labels.pod }} uses too much memory."
+        description: "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} has a memory alarm: it is above its memory high watermark."
       alert: RabbitMQMemoryAlarm
       expr: rabbitmq_alarms_memory_used_watermark{namespace="production",service=~"rabbitmq-headless"} == 1
       for: 2m
@@ -784,8 +784,8 @@ spec:
         severity: critical
         stack: rabbitmq
       annotations:
-        description: "All nodes block their publishers. Let consumers empty the queues, or raise .storage(...). To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/rabbitmq: {{ $labels.pod }} has too little free disk."
+        description: "All nodes block their publishers. Let consumers drain the queues, or raise .storage(...). To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} has a disk alarm: its free disk space is below the limit."
       alert: RabbitMQDiskAlarm
       expr: rabbitmq_alarms_free_disk_space_watermark{namespace="production",service=~"rabbitmq-headless"} == 1
       for: 2m
@@ -794,8 +794,8 @@ spec:
         severity: warning
         stack: rabbitmq
       annotations:
-        description: "Quorum queues stop when half of their nodes are away. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/rabbitmq: {{ $labels.pod }} cannot reach {{ $value }} other nodes."
+        description: "A quorum queue is unavailable when half of its replicas are down. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} cannot reach {{ $value }} of its cluster peers."
       alert: RabbitMQNodesApart
       expr: |-
         (rabbitmq_unreachable_cluster_peers_count{namespace="production",service=~"rabbitmq-headless"} > 0)

@@ -653,8 +653,8 @@ spec:
         severity: critical
         stack: zookeeper
       annotations:
-        description: "Clients can neither read nor write. More than half of the servers must run. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/zookeeper: No server leads the ensemble."
+        description: "Clients can neither read nor write. A majority of the servers must be running. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/zookeeper: The ZooKeeper ensemble has no leader."
       alert: ZooKeeperNoLeader
       expr: |-
         count(up{namespace="production",service=~"zookeeper-headless"} == 1)
@@ -666,8 +666,8 @@ spec:
         severity: warning
         stack: zookeeper
       annotations:
-        description: "With one more failure, the ensemble can lose its majority. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/zookeeper: Some servers do not follow the leader."
+        description: "With one more failure, the ensemble can lose its quorum. To look: statefulstack doctor -n production --ask-servers"
+        summary: "production/zookeeper: Some followers are not in sync with the leader."
       alert: ZooKeeperFollowersBehind
       expr: |-
         (max(synced_followers{namespace="production",service=~"zookeeper-headless"}) + 1 < max(quorum_size{namespace="production",service=~"zookeeper-headless"}))

@@ -19,7 +19,7 @@ final class BitnamiChart {
         config.put("authorizer", "CassandraAuthorizer");
     }
 
-    /** The chart's snitch ignores the configured data centre, so the volumes have {@code datacenter1}. */
+    /** The chart's snitch ignores the configured datacenter, so the volumes have {@code datacenter1}. */
     static Options defaults(Options options) {
         return options.withDefault(CassandraOptions.CLUSTER_NAME, "cassandra")
                 .withDefault(CassandraOptions.DATA_CENTER_NAME, "datacenter1")

@@ -49,7 +49,7 @@ public final class Cassandra {
                     // apache/cassandra StartupChecks.checkDatacenter, checkRack.
                     new Ending(
                             "Cannot start node if snitch's",
-                            "the data centre or rack name has changed. Set CASSANDRA_DC and"
+                            "the datacenter or rack name has changed. Set CASSANDRA_DC and"
                                     + " CASSANDRA_RACK to the names after \"previous\" and CASSANDRA_ENDPOINT_SNITCH"
                                     + " to its old value: SimpleSnitch always reports datacenter1 and rack1",
                             "nodetool",

@@ -29,16 +29,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What Cassandra's nodes make of another version of their manifests. */
+/** Cassandra's rules for {@code plan}: how a change of the manifests affects a running cluster. */
 public final class CassandraChange implements SystemRules {
     private static final Rule FIXED = Rule.error(
             "cassandra-immutable-changed",
-            "a node keeps the value of its first start, and refuses to start with another one",
+            "a node stores this value at its first start, and does not start with a different one",
             "apache/cassandra db/SystemKeyspace.java, service/StorageService.java, service/StartupChecks.java");
     private static final Rule NEW_SEED = TopologyChecks.NEW_SEED;
     private static final Rule DOWN = Rule.warning(
             "cassandra-scale-down",
-            "a node that is not decommissioned stays in the ring as a dead one, and its data has one replica less",
+            "a node that is not decommissioned stays in the ring as down, and its data has one replica fewer",
             "bitnami/charts issue 32130; k8ssandra/cass-operator issue 261");
     private static final Rule MIXED = Rule.error(
             "cassandra-scale-while-upgrading",
@@ -46,26 +46,26 @@ public final class CassandraChange implements SystemRules {
             "Apache Cassandra documentation: upgrading; apache/cassandra NEWS.txt, general upgrading advice");
     private static final Rule REPLACED = Rule.error(
             "cassandra-nodes-replaced",
-            "the new nodes start without data and form another ring of the same name, and clients find it empty",
+            "the new nodes start without data and form a separate, empty ring with the same name",
             "apache/cassandra service/StorageService.java: a first seed starts alone");
     private static final Rule UP = Rule.info(
             "cassandra-scale-up",
-            "new nodes take over ranges, and the old nodes keep the data of these ranges until cleanup runs",
+            "new nodes take over token ranges, and the old nodes keep that data until nodetool cleanup runs",
             "Apache Cassandra documentation: adding nodes");
     private static final Rule NEWER = Rule.info(
             "cassandra-format-changes",
-            "the new version changes the system tables or the format of files, and older versions do not start with them",
+            "the new version changes the system tables or the SSTable format, and older versions do not start with them",
             "apache/cassandra NEWS.txt, 5.0 and 5.0.8");
     private static final Rule OLDER = Rule.warning(
             "cassandra-image-older",
-            "an older version may not be able to read files that a newer one has written, and then its nodes do not"
+            "an older version may not be able to read SSTables that a newer one has written, and then its nodes do not"
                     + " start",
             "apache/cassandra NEWS.txt, general upgrading advice; utils/StorageCompatibilityMode.java");
 
-    /** The first version that can be told to write what 4.x reads, and does so in the image unless told otherwise. */
+    /** The first version with {@code storage_compatibility_mode}, whose default writes files that 4.x can read. */
     private static final Version FIRST_WITH_MODE = Version.of(5, 0, 0);
 
-    /** What is fixed at the first start, with what the image takes where it is not set. */
+    /** The variables that cannot change after the first start, with the image's defaults. */
     private static final Map<String, String> FIXED_VARIABLES = new LinkedHashMap<>();
 
     static {
@@ -115,7 +115,7 @@ public final class CassandraChange implements SystemRules {
             return ScaleContract.impossible(
                     MIXED,
                     "and Cassandra " + was + " -> " + is,
-                    "two changes: first the version; when every node runs " + is + ", the number of nodes");
+                    "apply two changes: first upgrade; when every node runs " + is + ", scale the cluster");
         }
         List<Action> commands = new ArrayList<>();
         if (set.after().replicas() > set.before().replicas()) {
@@ -129,7 +129,7 @@ public final class CassandraChange implements SystemRules {
                     Remedy.steps()
                             .then(Actions.rolled(set.after()))
                             .after(
-                                    "Delete the data that has moved to the new nodes, on one old node after the other.",
+                                    "Clean up the data that has moved to the new nodes, on one old node at a time.",
                                     commands));
         }
         for (String pod : set.removedPods()) {
@@ -140,14 +140,14 @@ public final class CassandraChange implements SystemRules {
                     .doneIf("already decommissioned|DECOMMISSIONED state"));
         }
         Remedy remedy = Remedy.steps()
-                .before("Let each node that goes stream its data to the others. This can take hours.", commands)
+                .before("Decommission each removed node, which streams its data to the others. This can take hours.", commands)
                 .after(
-                        "No node may be down (DN) now.",
+                        "Check that no node is down (DN).",
                         List.of(nodetool(set, set.before().firstPod(), "status").repeatedWhile("(?m)^DN ")));
         return new ScaleContract(
                 Effect.AT_RISK,
                 DOWN,
-                "no keyspace of the data centre may have more replicas than nodes are left",
+                "no keyspace's replication factor in this datacenter may exceed the number of remaining nodes",
                 remedy.withoutVolumes(set));
     }
 
@@ -173,9 +173,9 @@ public final class CassandraChange implements SystemRules {
         replaced(versions, verdicts);
     }
 
-    /** A ring of which no node stays, while new ones take its name: one that gets racks, for instance. */
+    /** Reports a ring whose nodes are all replaced by new ones with the same cluster name, as when racks are added. */
     private static void replaced(Versions versions, Verdicts verdicts) {
-        // Said of the first set by name, in whatever order they stand.
+        // Sorted, so that the verdict does not depend on the order of the manifests.
         List<Pair> pairs = new ArrayList<>(versions.pairs());
         pairs.sort(Comparator.comparing(Pair::name));
         Map<String, Workload> gone = new LinkedHashMap<>();
@@ -203,8 +203,8 @@ public final class CassandraChange implements SystemRules {
                         now.spot("spec", "template"),
                         now.document() + " would start instead of " + old.document(),
                         "keep " + old.document()
-                                + "; to have racks or other names, add a data centre with them, stream the"
-                                + " data there with nodetool rebuild, and decommission the old nodes when clients have moved");
+                                + "; to add racks or change names, add a new datacenter, stream the"
+                                + " data to it with nodetool rebuild, and decommission the old nodes after the clients have migrated");
             }
         });
     }
@@ -214,9 +214,8 @@ public final class CassandraChange implements SystemRules {
     }
 
     /**
-     * What a node keeps. Its simple snitch ignores the names of data centre and rack, and a node may change to one that
-     * knows them under the names that the simple one has for all. Source: apache/cassandra locator/SimpleSnitch.java; 5.0.9,
-     * tried.
+     * The value that a node stores. SimpleSnitch ignores the configured datacenter and rack, and a node may switch to a
+     * rack-aware snitch if it keeps SimpleSnitch's names. Source: apache/cassandra locator/SimpleSnitch.java; tested on 5.0.9.
      */
     private static String fixed(Node node, String name, String absent) {
         boolean simple = node.env(CassandraConfig.SNITCH, "").equals("SimpleSnitch");
@@ -242,8 +241,8 @@ public final class CassandraChange implements SystemRules {
                         FIXED,
                         set.variable(CassandraPlanner.CONTAINER, name, before, after),
                         old + " -> " + now,
-                        "keep it; nodes with another value are a new data centre, to which data is streamed with "
-                                + "nodetool rebuild, or another cluster");
+                        "keep the old value; a different one needs a new datacenter, which you fill with "
+                                + "nodetool rebuild, or a new cluster");
             }
         }
     }
@@ -270,16 +269,15 @@ public final class CassandraChange implements SystemRules {
                     Effect.AT_RISK,
                     NEW_SEED,
                     set.variable(CassandraPlanner.CONTAINER, CassandraConfig.SEEDS, before, after),
-                    String.join(", ", fresh) + " among the seeds before the first start",
+                    "new pods are seed nodes at their first start: " + String.join(", ", fresh),
                     set.after().document().isGenerated()
-                            ? "keep the old list until they have joined: .initialReplicas(n) with the number of"
-                                    + " the first"
-                                    + " apply, or .laterRack(name)"
-                            : "keep the old list until they have joined");
+                            ? "keep the old seed list until they have joined: call .initialReplicas(n) with the replicas of"
+                                    + " the first apply, or use .laterRack(name)"
+                            : "keep the old seed list until they have joined");
         }
     }
 
-    /** What a newer version writes, an older one cannot read. */
+    /** Plans an upgrade that cannot be rolled back without a snapshot. */
     private static void newer(
             StatefulSetPair set, Node before, Node after, Version was, Version is, Verdicts verdicts) {
         boolean repairs = is.isAtLeast(CassandraImage.REPAIRS_ITSELF) && !was.isAtLeast(CassandraImage.REPAIRS_ITSELF);
@@ -293,10 +291,10 @@ public final class CassandraChange implements SystemRules {
             upgrades.add(nodetool(set, pod, "upgradesstables").endingRollback());
         }
         Remedy remedy = Remedy.steps()
-                .before("Take snapshots. They are the only way back from Cassandra " + is + ".", snapshots);
-        // The image of 5.0 goes on with the files of 4.x, by storage_compatibility_mode.
+                .before("Take snapshots. They are the only way to roll back from Cassandra " + is + ".", snapshots);
+        // The 5.0 image keeps the SSTable format of 4.x, through storage_compatibility_mode.
         if (is.major() > was.major() && is.major() != FIRST_WITH_MODE.major()) {
-            remedy.after("When every node runs Cassandra " + is + ", write all files in its format.", upgrades);
+            remedy.after("When every node runs Cassandra " + is + ", rewrite all SSTables in its format.", upgrades);
         }
         verdicts.add(
                 Effect.IN_PLACE,
@@ -334,7 +332,7 @@ public final class CassandraChange implements SystemRules {
     private static String goingBack(Version was, Version is) {
         String snapshot = "restore a snapshot that was taken before the upgrade, into a new cluster";
         return was.major() == FIRST_WITH_MODE.major() && is.major() == FIRST_WITH_MODE.major() - 1
-                ? "this works while storage_compatibility_mode in cassandra.yaml is CASSANDRA_4, as in the image; where it is"
+                ? "a downgrade works while storage_compatibility_mode in cassandra.yaml is CASSANDRA_4, the image's default; if it is"
                         + " UPGRADING or NONE, " + snapshot
                 : snapshot;
     }

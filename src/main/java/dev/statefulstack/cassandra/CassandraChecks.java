@@ -33,7 +33,7 @@ final class CassandraChecks extends ChecksBase {
             "cassandra-version-untested",
             "versions after 5.0 replace the snitch by other settings, for which the image has no variables yet",
             "apache/cassandra trunk; " + ENTRYPOINT);
-    /** Also reported for data centre names. */
+    /** Also reported for datacenter names. */
     static final Rule UNSAFE = Rule.fatal(
             "cassandra-sed-unsafe-value",
             "the image writes the value into its configuration with sed and does not escape it: the value is"
@@ -55,7 +55,7 @@ final class CassandraChecks extends ChecksBase {
     private static final Rule NO_BOOTSTRAP = Rule.warning(
             "cassandra-auto-bootstrap-off",
             "new and replaced pods start without data until they are rebuilt; only the first rollout of an"
-                    + " additional data centre needs this",
+                    + " additional datacenter needs this",
             "jetstack/navigator issue 224");
     private static final Rule TOKENS = Rule.fatal(
             "cassandra-num-tokens-illegal", "Cassandra rejects this value", "apache/cassandra config/DatabaseDescriptor.java");
@@ -218,7 +218,7 @@ final class CassandraChecks extends ChecksBase {
                     NO_BOOTSTRAP,
                     setting,
                     "auto_bootstrap is false",
-                    "remove the setting once nodetool rebuild has run on every pod of the new data centre");
+                    "remove the setting once nodetool rebuild has run on every pod of the new datacenter");
         }
         if (CassandraConfig.isKey(line.key()) && instead == null) {
             known(setting, line);

@@ -33,7 +33,7 @@ final class CassandraConfig {
     static final String YOUNG = "HEAP_NEWSIZE";
     static final String EXTRA_OPTIONS = "JVM_EXTRA_OPTS";
 
-    /** The only snitch that reads data centre and rack from the variables. */
+    /** The only snitch that reads datacenter and rack from the variables. */
     static final String RACK_AWARE_SNITCH = "GossipingPropertyFileSnitch";
 
     /** Enables overriding {@code cassandra.yaml} with {@link #SETTING} system properties. */
@@ -67,7 +67,7 @@ final class CassandraConfig {
         String ports = "the ports are fixed at 7000 and 9042, which Services, probes and the NetworkPolicy use";
         String directories = "all data is in " + CassandraImage.DATA + " on the volume; call .storage(size)";
         String seeds = "call .initialReplicas(n) or .externalSeeds(names)";
-        String snitch = "it is " + RACK_AWARE_SNITCH + ", because other snitches ignore the configured data centre and rack";
+        String snitch = "it is " + RACK_AWARE_SNITCH + ", because other snitches ignore the configured datacenter and rack";
 
         COMPUTED.put("cluster_name", "call .clusterName(name)");
         COMPUTED.put("num_tokens", "call .numTokens(n)");

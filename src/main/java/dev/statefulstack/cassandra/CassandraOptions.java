@@ -22,13 +22,13 @@ final class CassandraOptions {
 
     static final Option<String> DATA_CENTER_NAME = Option.of("dataCenter");
 
-    /** The racks of the only data centre. */
+    /** The racks of the only datacenter. */
     static final Option<Rack> RACKS = Option.of("rack");
 
     /** Racks that were added to it after the cluster was bootstrapped. */
     static final Option<Rack> LATER_RACKS = Option.of("laterRack");
 
-    /** Explicitly declared data centres. */
+    /** Explicitly declared datacenters. */
     static final Option<DataCenter> DATA_CENTERS = Option.holding("dataCenter", "racks", DataCenter::rackNames);
 
     static final Option<Boolean> SYNC_WAVES = Option.of("syncWaves");

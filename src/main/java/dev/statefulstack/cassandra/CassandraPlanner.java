@@ -104,7 +104,7 @@ final class CassandraPlanner {
             members.add(new ServicePlan(
                     Identity.headless(center.object()), ServicePlan.Kind.MEMBERS, center.role(), ports));
             clients.add(new ServicePlan(center.object(), ServicePlan.Kind.CLIENTS, center.role(), List.of(CQL)));
-            // Any two nodes of a data centre can share replicas, whatever their racks, so only one may be evicted at a time.
+            // Any two nodes of a datacenter can share replicas, whatever their racks, so only one may be evicted at a time.
             guards.add(new Safeguards(center.object(), center.role(), ports, 1));
         }
         members.addAll(clients);

@@ -21,12 +21,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Apache Cassandra cluster with one or more data centres, and optionally racks.
+ * An Apache Cassandra cluster with one or more datacenters, and optionally racks.
  *
  * <p>The stack computes seed nodes, addresses, the snitch, the heap size and all object names. {@link #replicas} is the
- * number of pods in each data centre. They are distributed evenly over its racks, and the first racks get the remainder.
+ * number of pods in each datacenter. They are distributed evenly over its racks, and the first racks get the remainder.
  *
- * <p>The cluster name, a node's data centre and rack, and {@link #numTokens} cannot change after the first start: the
+ * <p>The cluster name, a node's datacenter and rack, and {@link #numTokens} cannot change after the first start: the
  * node would refuse to start.
  */
 @CheckReturnValue
@@ -59,7 +59,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Sets the number of pods that each data centre had at the first apply; only these can be seed nodes. Default: its
+     * Sets the number of pods that each datacenter had at the first apply; only these can be seed nodes. Default: its
      * replicas. Set it before you scale up: a new pod that is a seed node does not stream data when it joins.
      *
      * <p>With one rack, the first pod is the seed, or the first two if there are three or more. With several racks, the
@@ -80,13 +80,13 @@ public final class CassandraStack extends StackBase<CassandraStack> {
         return set(CassandraOptions.CLUSTER_NAME, name);
     }
 
-    /** Sets the data centre name of a cluster with a single data centre. Default: {@code dc1}. Drivers need this name. */
+    /** Sets the datacenter name of a cluster with a single datacenter. Default: {@code dc1}. Drivers need this name. */
     public CassandraStack dataCenter(String name) {
         return set(CassandraOptions.DATA_CENTER_NAME, name);
     }
 
     /**
-     * Adds a data centre to a multi-datacenter cluster, or replaces the one of that name. Each gets its own client Service
+     * Adds a datacenter to a multi-datacenter cluster, or replaces the one of that name. Each gets its own client Service
      * and PodDisruptionBudget; all share the same seed list.
      *
      * @param name lower-case letters, digits and dashes, because it becomes part of object names
@@ -102,7 +102,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Adds a rack that can run in any zone, in a cluster with a single data centre. Each rack is a StatefulSet called
+     * Adds a rack that can run in any zone, in a cluster with a single datacenter. Each rack is a StatefulSet called
      * {@code <name>-<dc>-<rack>}. Use as many racks as your keyspaces' replication factor, or none.
      */
     public CassandraStack rack(String name) {
@@ -146,7 +146,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Sets the seed nodes of data centres outside this stack, replacing an earlier list. Their nodes and the stack's pods
+     * Sets the seed nodes of datacenters outside this stack, replacing an earlier list. Their nodes and the stack's pods
      * must reach each other on port 7000, and the NetworkPolicy must allow it.
      *
      * @param seeds fully qualified host names or IP addresses, with a port if it is not 7000
@@ -208,7 +208,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
      * the stack after the release's client Service, and set {@link #image} to the version that is running.
      *
      * <p>The stack keeps the chart's selectors, labels, user id and directories. It also uses the chart's defaults: the
-     * cluster name {@code cassandra}, the data centre {@code datacenter1}, 256 tokens, and password authentication. If your
+     * cluster name {@code cassandra}, the datacenter {@code datacenter1}, 256 tokens, and password authentication. If your
      * chart values differ, call {@link #clusterName}, {@link #dataCenter(String)} or {@link #numTokens}.
      */
     public CassandraStack takesOver(BitnamiRelease release) {
@@ -217,7 +217,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
 
     /**
      * Returns the contact point for drivers in the Kubernetes cluster: {@code cassandra.production.svc.cluster.local:9042}.
-     * With several data centres, it is that of the first.
+     * With several datacenters, it is that of the first.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -227,10 +227,10 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     /**
-     * Returns the contact point for drivers that use this local data centre.
+     * Returns the contact point for drivers that use this local datacenter.
      *
      * @throws InvalidStackException if there is a finding of severity error
-     * @throws IllegalArgumentException if there is no such data centre
+     * @throws IllegalArgumentException if there is no such datacenter
      */
     public String contactPoint(String dataCenter) {
         Settings settings = settings();
@@ -242,11 +242,11 @@ public final class CassandraStack extends StackBase<CassandraStack> {
             names.add(center.name());
         }
         throw new IllegalArgumentException(
-                settings.name() + " has no data centre '" + dataCenter + "'; it has " + names);
+                settings.name() + " has no datacenter '" + dataCenter + "'; it has " + names);
     }
 
     /**
-     * Returns the local data centre that drivers must set for {@link #contactPoint()}: {@code dc1}.
+     * Returns the local datacenter that drivers must set for {@link #contactPoint()}: {@code dc1}.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */

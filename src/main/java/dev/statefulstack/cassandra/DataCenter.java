@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The racks and size of one data centre in a multi-datacenter cluster. Immutable: every method returns a copy.
+ * The racks and size of one datacenter in a multi-datacenter cluster. Immutable: every method returns a copy.
  *
  * <pre>
  * {@code .dataCenter("dc1", dc -> dc.rack("r1", "zone-a").rack("r2", "zone-b").rack("r3", "zone-c").replicas(6))
@@ -69,14 +69,14 @@ public final class DataCenter {
         return with(rack(name, zone, false), name != null && zone != null);
     }
 
-    /** Sets the number of pods in this data centre, across all its racks. Default: the stack's replicas. */
+    /** Sets the number of pods in this datacenter, across all its racks. Default: the stack's replicas. */
     public DataCenter replicas(int replicas) {
         return new DataCenter(name, racks, replicas, initialReplicas, complete);
     }
 
     /**
-     * Sets the number of pods that this data centre had at its first apply; only these can be seed nodes. Default: the
-     * stack's value, otherwise the data centre's replicas.
+     * Sets the number of pods that this datacenter had at its first apply; only these can be seed nodes. Default: the
+     * stack's value, otherwise the datacenter's replicas.
      */
     public DataCenter initialReplicas(int replicas) {
         return new DataCenter(name, racks, this.replicas, replicas, complete);

@@ -12,10 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topology of a cluster: its data centres, racks, pods and seed nodes.
+ * The topology of a cluster: its datacenters, racks, pods and seed nodes.
  *
- * <p>A cluster without declared racks is one StatefulSet named after the stack. Once racks or data centres are
- * declared, every name includes data centre and rack, so that adding another renames nothing.
+ * <p>A cluster without declared racks is one StatefulSet named after the stack. Once racks or datacenters are
+ * declared, every name includes datacenter and rack, so that adding another renames nothing.
  */
 record Layout(List<Center> centers) {
     private static final String DATA_CENTER_LABEL = Labels.OWN + "dc";
@@ -24,11 +24,11 @@ record Layout(List<Center> centers) {
     /** Source: the image's cassandra-rackdc.properties. */
     static final String DEFAULT_DATA_CENTER = "dc1";
 
-    /** The maximum number of seeds per data centre. Source: DataStax documentation. */
+    /** The maximum number of seeds per datacenter. Source: DataStax documentation. */
     private static final int MOST_SEEDS = 3;
 
     /**
-     * A data centre.
+     * A datacenter.
      *
      * @param about the call that declared it, or null
      * @param object the name of its client Service, PodDisruptionBudget and NetworkPolicy

@@ -31,7 +31,7 @@ final class NodeRules implements Check {
             .fixInJava("call .heap(size) or .memory(size), and keep the computed variable");
     private static final Rule RACK_IGNORED = Rule.error(
             "cassandra-rack-without-gpfs",
-            "other snitches do not read data centre and rack, so all replicas may end up in one zone",
+            "other snitches do not read datacenter and rack, so all replicas may end up in one zone",
             "docker-library/cassandra issue 57; bitnami/charts issue 4408");
     private static final Rule UNSAFE = Rule.error(
             "cassandra-sed-unsafe-value",

@@ -51,10 +51,10 @@ final class SeedsOfNode {
             add(
                     seeds.get(0).isAddress() ? SeedRules.SERVICE : SeedRules.UNRESOLVABLE,
                     "none of " + text + " is a pod of " + sets(),
-                    "list at least one pod of each data centre, by its DNS name");
+                    "list at least one pod of each datacenter, by its DNS name");
         }
         if (seeds.size() > MANY) {
-            add(SeedRules.MANY, seeds.size() + " seeds", "two or three for each data centre are enough");
+            add(SeedRules.MANY, seeds.size() + " seeds", "two or three for each datacenter are enough");
         }
         all();
         for (Document document : documents) {

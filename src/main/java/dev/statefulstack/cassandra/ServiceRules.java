@@ -28,9 +28,9 @@ final class ServiceRules implements Check {
             .fixInJava("keep the computed value: the pod's IP address");
     private static final Rule BUDGET = Rule.error(
             "cassandra-pdb-per-rack",
-            "any two nodes of a data centre can hold replicas of the same data: with a PodDisruptionBudget per rack, one"
+            "any two nodes of a datacenter can hold replicas of the same data: with a PodDisruptionBudget per rack, one"
                     + " node of each rack can be evicted at the same time, and QUORUM requests fail",
-            "k8ssandra/cass-operator pkg/reconciliation: one PodDisruptionBudget per data centre");
+            "k8ssandra/cass-operator pkg/reconciliation: one PodDisruptionBudget per datacenter");
     /** The JMX port, which listens on loopback only. */
     private static final int JMX_PORT = 7199;
 
@@ -106,8 +106,8 @@ final class ServiceRules implements Check {
                         BUDGET,
                         "spec.selector",
                         "the PodDisruptionBudget selects " + node.set().name() + " but not " + String.join(", ", left)
-                                + " of the same data centre",
-                        "select the pods of the whole data centre, without the rack label");
+                                + " of the same datacenter",
+                        "select the pods of the whole datacenter, without the rack label");
             }
         }
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the data centres, racks, replicas and seeds of a Cassandra stack. */
+/** Validates the datacenters, racks, replicas and seeds of a Cassandra stack. */
 final class TopologyChecks extends ChecksBase {
     private static final Rule ZONE = Rule.fatal(
             "label-illegal",
@@ -24,13 +24,13 @@ final class TopologyChecks extends ChecksBase {
             "apimachinery pkg/util/validation/validation.go");
     private static final Rule MIXED = Rule.fatal(
             "cassandra-topology-mixed",
-            "a rack or data centre name that is set on the stack itself applies only to a cluster with a single data centre",
+            "a rack or datacenter name that is set on the stack itself applies only to a cluster with a single datacenter",
             "statefulstack");
     private static final Rule RACK_DUPLICATE =
             Rule.fatal("cassandra-rack-duplicate", "two StatefulSets cannot have the same name", "statefulstack");
     private static final Rule REPLICAS = Rule.fatal(
             "replicas-out-of-range",
-            "a data centre needs at least one pod, and thousands are most likely a typo",
+            "a datacenter needs at least one pod, and thousands are most likely a typo",
             "statefulstack");
     private static final Rule EMPTY_RACK = Rule.fatal(
             "cassandra-fewer-pods-than-racks",
@@ -94,8 +94,8 @@ final class TopologyChecks extends ChecksBase {
                 add(
                         ReleaseChecks.OTHER_PODS,
                         about,
-                        "racks and data centres change the pod names, which must match those of the release",
-                        "take over the release without them; later, add a data centre with racks and stream the data to it");
+                        "racks and datacenters change the pod names, which must match those of the release",
+                        "take over the release without them; later, add a datacenter with racks and stream the data to it");
                 return;
             }
             names(center, about);
@@ -106,7 +106,7 @@ final class TopologyChecks extends ChecksBase {
         }
     }
 
-    /** Reports stack-level replica counts that every data centre overrides. */
+    /** Reports stack-level replica counts that every datacenter overrides. */
     private void unread() {
         boolean replicas = true;
         boolean founding = true;
@@ -114,7 +114,7 @@ final class TopologyChecks extends ChecksBase {
             replicas &= center.replicas() != null;
             founding &= center.initialReplicas() != null;
         }
-        String why = "each data centre sets its own value";
+        String why = "each datacenter sets its own value";
         if (replicas) {
             unread(settings.saidReplicas(), why, "remove the call");
         }
@@ -128,19 +128,19 @@ final class TopologyChecks extends ChecksBase {
             add(
                     MIXED,
                     setting,
-                    "the stack also declares data centres with .dataCenter(...)",
+                    "the stack also declares datacenters with .dataCenter(...)",
                     "declare it the same way: .dataCenter(\"dc1\", dc -> dc.racks(\"r1\", \"r2\", \"r3\"))");
         }
     }
 
     private void names(Layout.Center center, @Nullable Setting<?> about) {
         if (center.declared()) {
-            objectName("data centre", center.name(), about);
+            objectName("datacenter", center.name(), about);
         } else if (!Safe.isWord(center.name())) {
             add(
                     CassandraChecks.UNSAFE,
                     about,
-                    "the data centre is '" + center.name() + "'",
+                    "the datacenter is '" + center.name() + "'",
                     "use letters, digits and any of _ . - , beginning with a letter or digit");
         }
         Set<String> seen = new HashSet<>();
@@ -168,7 +168,7 @@ final class TopologyChecks extends ChecksBase {
                         NameRules.SET_TOO_LONG,
                         about,
                         "'" + set + "' has " + set.length() + " characters",
-                        "use at most " + Names.STATEFUL_SET + " for name, data centre and rack together");
+                        "use at most " + Names.STATEFUL_SET + " for name, datacenter and rack together");
             }
         }
     }

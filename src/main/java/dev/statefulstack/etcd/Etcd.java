@@ -21,23 +21,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What is true of etcd's members, with the official image. */
+/** The system description of etcd, for the official image. */
 public final class Etcd {
-    /** Source of the ways: etcd-io/website upgrades/upgrade_3_5, upgrade_3_6 and upgrade_3_7. */
+    /** Source of the upgrade paths: etcd-io/website upgrades/upgrade_3_5, upgrade_3_6 and upgrade_3_7. */
     private static final Releases RELEASES = Releases.of("quay.io/coreos/etcd:v%s", "etcd", "3.6")
             .series("3.6.17", "")
             .way("3.4", "3.5")
             .way("3.5.32", "3.6")
             .way("3.6.11", "3.7");
 
-    /** The image has neither a shell nor tar, so a file could not leave the pod. */
+    /** The image has neither a shell nor tar, so a snapshot file could not be copied out of the pod. */
     private static final String SNAPSHOT =
-            "Run etcdctl snapshot save on your own machine, through kubectl port-forward:"
-                    + " it is the way back if the change fails.";
+            "Back up the cluster: run etcdctl snapshot save on your machine, through kubectl port-forward."
+                    + " You need the snapshot to roll back if the change fails.";
 
     /**
-     * Source: etcd-io/etcd server/etcdserver/bootstrap.go. Until the pod is told to join, each start can leave files. A member that
-     * is told to join says the second: etcd-io/raft log.go.
+     * The messages of a member that lost its data. With {@code --initial-cluster-state=new}, each start can leave files behind
+     * (etcd-io/etcd server/etcdserver/bootstrap.go). With {@code existing}, it logs the second message (etcd-io/raft log.go).
      */
     private static final String DATA_GONE = EtcdHealth.BOOTSTRAPPED + "|raft log corrupted, truncated, or lost";
 
@@ -45,7 +45,7 @@ public final class Etcd {
     private static final String DAMAGED =
             "failed to recover v3 backend from snapshot|failed to read WAL, cannot be repaired";
 
-    /** etcd refuses to change its members until all have been connected for five seconds. */
+    /** etcd rejects membership changes until all members have been connected for five seconds. */
     private static final String TOO_EARLY = "unhealthy cluster";
 
     public static final SystemSpec SPEC = SystemSpec.of("etcd")
@@ -56,7 +56,7 @@ public final class Etcd {
             .downgrading(Etcd::goBack)
             .health(Etcd::health)
             .releases(RELEASES)
-            // The others keep this address, whatever a member says later.
+            // The other members keep the initial peer URL, even if the flag changes later.
             .identities("--initial-advertise-peer-urls", "ETCD_INITIAL_ADVERTISE_PEER_URLS")
             .ports(2381)
             .voters(new ServerFacts.Voters(
@@ -70,7 +70,7 @@ public final class Etcd {
             .endings(
                     new Ending(
                                     DATA_GONE,
-                                    "the cluster still counts this member, whose data is gone",
+                                    "this member has lost its data, but is still in the cluster's member list",
                                     "etcdctl",
                                     "member",
                                     "list")
@@ -81,13 +81,13 @@ public final class Etcd {
                     // etcd-io/etcd server/etcdserver/api/membership/cluster.go ValidateClusterAndAssignIDs.
                     new Ending(
                             "member count is unequal",
-                            "--initial-cluster must list exactly the members that the cluster has. Announce this one"
+                            "--initial-cluster must list exactly the cluster's members. Add this one"
                                     + " with etcdctl member add <pod> --peer-urls=<its address>, one member at a"
                                     + " time, and list the same members with --initial-cluster-state=existing",
                             "etcdctl",
                             "member",
                             "list"),
-                    new Ending(DAMAGED, "this member's files are damaged", "etcdctl", "member", "list")
+                    new Ending(DAMAGED, "this member's data files are corrupt", "etcdctl", "member", "list")
                             .destructive("{copy} has the data: use etcdctl member remove and member add for {pod}, set"
                                     + " --initial-cluster-state=existing, and delete the pod and its PVC")
                             .when(RunningNotes::isRunning))
@@ -100,14 +100,14 @@ public final class Etcd {
                     Rule.error(
                             "etcd-flag-and-variable",
                             "the server does not start: 'conflicting environment variable is shadowed'",
-                            "etcd-io/etcd pkg/flags/flag.go; tried"),
+                            "etcd-io/etcd pkg/flags/flag.go; tested"),
                     server -> server.placeOfAny(name -> isShadowed(server, name)),
                     "a variable and a flag set the same option",
                     "keep one of the two"));
 
     private Etcd() {}
 
-    /** The cluster has to know a member before it starts, and each one that is not there yet counts as failed. */
+    /** A member must be added before it starts, and counts as failed until then, so only one is added at a time. */
     private static Remedy grow(StatefulSetPair set) {
         Server now = SPEC.servers(set.after()).get(0);
         if (set.addedPods().size() > 1) {
@@ -117,9 +117,9 @@ public final class Etcd {
         if (!setting(now, "--initial-cluster-state").equals("existing")) {
             return Remedy.fix(
                     set.after().document().isGenerated()
-                            ? "call .bootstrapped(), so that the new member joins the cluster and does not found another one"
-                            : "set --initial-cluster-state=existing, so that the new member joins the cluster and does not"
-                                    + " found another one");
+                            ? "call .bootstrapped(), so that the new member joins the cluster instead of bootstrapping a new one"
+                            : "set --initial-cluster-state=existing, so that the new member joins the cluster instead of"
+                                    + " bootstrapping a new one");
         }
         String added = set.addedPods().get(0);
         List<Action> commands = new ArrayList<>();
@@ -132,7 +132,7 @@ public final class Etcd {
                         .doneIf("Peer URLs already exists"));
             }
         }
-        return Remedy.steps().before("Tell the cluster about " + added + ", with etcdctl member add.", commands);
+        return Remedy.steps().before("Add " + added + " to the cluster with etcdctl member add.", commands);
     }
 
     private static Remedy shrink(StatefulSetPair set) {
@@ -142,12 +142,12 @@ public final class Etcd {
         }
         Server now = SPEC.servers(set.after()).get(0);
         String removed = set.removedPods().get(0);
-        // The command takes an id, which only the cluster knows.
+        // The command takes a member id, which must be looked up in the cluster.
         Operation remove = new Operation.ExecWithId(
                 etcdctl(set, now, "member", "remove"), etcdctl(set, now, "member", "list"), ", " + removed + ",");
         return Remedy.steps()
                 .before(
-                        "Have the cluster forget " + removed + ".",
+                        "Remove " + removed + " from the cluster with etcdctl member remove.",
                         List.of(Actions.of(set.before(), remove).disrupting().repeatedWhile(TOO_EARLY)))
                 .withoutVolumes(set);
     }
@@ -161,11 +161,11 @@ public final class Etcd {
                 : Remedy.steps()
                         .before(SNAPSHOT, List.of())
                         .before(
-                                "Let the cluster go back. This works for one minor version, from 3.6 on.",
+                                "Enable the downgrade. etcd supports one minor version at a time, from 3.6 on.",
                                 List.of(Actions.of(set.before(), etcdctl(set, now, "downgrade", "enable", series(version)))
                                         .doneIf("downgrade job in progress")))
                         .before(
-                                "Go on when STORAGE VERSION is the older version for all members.",
+                                "Wait until STORAGE VERSION shows the older version for all members.",
                                 List.of(Actions.of(set.before(), etcdctl(set, now, "endpoint", "status", "--cluster", "--write-out=table"))
                                         .repeatedWhile(otherStorageVersion(version))));
     }
@@ -179,7 +179,7 @@ public final class Etcd {
         return "(?m)^\\| *http[^|]*\\|[^|]*\\|[^|]*\\| *+(?!" + Pattern.quote(series(version) + ".") + ")";
     }
 
-    /** With TLS, the client needs a certificate, and what it says without one is no answer. */
+    /** With TLS, etcdctl has no client certificate, so its "unhealthy" is meaningless. */
     private static Health health(Server server) {
         return new Health(
                 server.text("name"),
@@ -192,7 +192,7 @@ public final class Etcd {
         return setting(server, "--listen-client-urls").contains("https:");
     }
 
-    /** A flag, or the variable that stands for it. */
+    /** The value of a flag, or of its environment variable. */
     static String setting(Server server, String flag) {
         String value = server.argument(flag);
         return value.isEmpty() ? server.env(variable(flag)) : value;

@@ -13,8 +13,8 @@ import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 
 /**
- * Commands that run Kafka's tools in the pod of a broker. They use the listener of the brokers, with the broker's own certificate,
- * so people need no login of an administrator.
+ * Builds the commands that run Kafka's CLI tools in a broker's pod. They connect to the inter-broker listener with the broker's
+ * own certificate and credentials, so users need no admin account.
  */
 final class AdminTools {
     private static final String LOGIN = "/tmp/client.properties";
@@ -50,14 +50,14 @@ final class AdminTools {
         return protocol.equals("PLAINTEXT");
     }
 
-    /** What people have to do first, as a sentence at the end of a title; empty for nothing. */
+    /** A sentence to append to a step's title if the user must provide credentials; otherwise empty. */
     String first() {
         return protocol.startsWith("SASL") && lines().isEmpty()
-                ? " Write the login of an administrator to " + LOGIN + " in " + pod + " before."
+                ? " First write an admin user's client properties to " + LOGIN + " in " + pod + "."
                 : "";
     }
 
-    /** Writes the configuration with which the tools connect, and then runs these actions. */
+    /** Prepends the action that writes the tools' client properties. */
     List<Action> loggedIn(List<Action> actions) {
         List<Action> all = login();
         for (Action action : actions) {
@@ -67,8 +67,8 @@ final class AdminTools {
     }
 
     /**
-     * The words of a single command in the pod that writes no file: bash hands the configuration over. A password that stands in
-     * the manifest is not repeated; the tool then fails, and says why.
+     * A single command that writes no file: bash passes the client properties by process substitution. A literal password in the
+     * manifest is not copied into the command; the tool then fails with its own error.
      */
     List<String> ask(String tool, String... arguments) {
         List<String> words = words(tool, arguments);
@@ -96,7 +96,7 @@ final class AdminTools {
         return actions;
     }
 
-    /** What the listener says of its own key, of the issuer and of its user, as a client has to say it. */
+    /** The listener's keystore, truststore and SASL settings, as client properties. */
     private List<String> lines() {
         String own = KafkaConfig.PREFIX + "LISTENER_NAME_" + listener.name() + "_";
         List<String> lines = new ArrayList<>();
@@ -117,7 +117,7 @@ final class AdminTools {
         return lines;
     }
 
-    /** A tool's call for a message. */
+    /** A tool's command line, for a message. */
     String printed(String tool, String... arguments) {
         return Actions.printed(loggedIn(List.of(call(tool, arguments))));
     }
@@ -138,7 +138,7 @@ final class AdminTools {
         if (isPlaintext()) {
             words.add("localhost:" + listener.port());
         } else {
-            // The address that the certificate is for.
+            // The host name that the certificate covers.
             words.add(listener.host().replace("$(POD_NAME)", pod) + ":" + listener.port());
             // Up to 4.1 this tool has its own name for the option. Source: KIP-1147.
             words.add(unregisters ? "--config" : "--command-config");
@@ -148,7 +148,7 @@ final class AdminTools {
         return words;
     }
 
-    /** The steps after which only these brokers have partitions. {@code add} puts each before or after the apply. */
+    /** The steps that reassign all partitions to these brokers. {@code add} schedules each before or after the apply. */
     void reassign(String ids, BiConsumer<String, List<Action>> add) {
         Action topics = shell(line("kafka-topics", "--list") + " > /tmp/topics.txt"
                 + " && sed \"s/.*/{\\\"topic\\\":\\\"&\\\"}/\" /tmp/topics.txt | paste -sd, -"
@@ -162,15 +162,15 @@ final class AdminTools {
                 "--generate");
         Action plan = shell(generate + " > /tmp/plan.txt && tail -n 1 /tmp/plan.txt | tee /tmp/moves.json");
         add.accept(
-                "Let Kafka plan which partitions move to brokers " + ids + ", and read the plan." + first(),
+                "Generate a partition reassignment to brokers " + ids + ", and review it." + first(),
                 loggedIn(List.of(topics, plan)));
-        add.accept("Move the partitions.", List.of(move("--execute").repeatedWhile("existing partition assignment")));
+        add.accept("Execute the reassignment.", List.of(move("--execute").repeatedWhile("existing partition assignment")));
         add.accept(
-                "Repeat this until it shows that everything is completed. It also removes limits of the rate.",
+                "Repeat this until all reassignments are completed. It also removes replication throttles.",
                 List.of(move("--verify").repeatedWhile("still in progress").failedIf(" rather than ")));
     }
 
-    /** The tool refuses an empty plan, which is what a cluster without topics gets. */
+    /** The tool rejects an empty plan, which is what a cluster without topics gets. */
     private Action move(String option) {
         return call("kafka-reassign-partitions", "--reassignment-json-file", "/tmp/moves.json", option)
                 .needingPrevious()
@@ -178,17 +178,17 @@ final class AdminTools {
     }
 
     /**
-     * Raises each feature to what the release has, which its tool knows. Not kraft.version: it makes the list of voters a dynamic one,
-     * for ever. Source: KIP-584, KIP-1022; Kafka 4.4.0, tried.
+     * Upgrades each feature to the release's level, except kraft.version, which would make the quorum dynamic irreversibly.
+     * Source: KIP-584, KIP-1022; tested on Kafka 4.4.0.
      */
     Action raiseFeatures(String release) {
-        // Up to 4.2, the tool also wants the address of a server for this. Source: KAFKA-19749.
+        // Up to 4.2, the tool requires a bootstrap server even for this. Source: KAFKA-19749.
         String mapping = line("kafka-features", "version-mapping", "--release-version", release);
         return shell(line("kafka-features", "upgrade") + " $(" + mapping
                 + " | sed \"/^kraft/d; s/ .*//; s/^/--feature /\")");
     }
 
-    /** A tool's call as a part of a script. */
+    /** A tool's command line, quoted for a script. */
     private String line(String tool, String... arguments) {
         return String.join(
                 " ", words(tool, arguments).stream().map(Kubectl::word).toList());

@@ -11,6 +11,7 @@ import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -22,11 +23,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** Brokers that join a cluster that runs, or leave it. Kafka leaves existing partitions where they are. */
+/** Plans adding brokers to a running cluster, and decommissioning them. Kafka does not move existing partitions by itself. */
 final class BrokerChange {
     private static final Rule TOO_FEW = Rule.error(
             "kafka-fewer-brokers-than-replicas",
-            "existing topics keep their number of replicas, so they stay under-replicated, and new topics cannot be"
+            "existing topics keep their replication factor, so they stay under-replicated, and new topics cannot be"
                     + " created",
             "Apache Kafka documentation: replication");
     private static final Rule FEWER = Rule.warning(
@@ -44,7 +45,7 @@ final class BrokerChange {
         return new ScaleContract(Effect.IN_PLACE, MORE, "", use(set.after(), server, brokers(server, versions)));
     }
 
-    /** Kafka leaves existing partitions where they are. */
+    /** The steps that reassign existing partitions, so that the new brokers get some. */
     private static Remedy use(Workload set, Server server, String ids) {
         Remedy remedy = Remedy.steps().then(Actions.rolled(set));
         new AdminTools(server).reassign(ids, remedy::after);
@@ -60,8 +61,8 @@ final class BrokerChange {
         return brokers < replicas
                 ? ScaleContract.impossible(
                         TOO_FEW,
-                        brokers + " brokers, and topics have " + replicas + " replicas",
-                        "keep " + replicas + " brokers; else lower the replicas of every topic first")
+                        Counts.of(brokers, "broker") + ", and the replication factor is " + replicas,
+                        "keep " + Counts.of(replicas, "broker") + ", or first lower the replication factor of every topic")
                 : new ScaleContract(
                         Effect.AT_RISK,
                         FEWER,
@@ -70,7 +71,7 @@ final class BrokerChange {
                                 .withoutVolumes(set));
     }
 
-    /** Partitions move before their brokers stop, and the controllers forget a broker only when it is away. */
+    /** Partitions are reassigned before their brokers stop, and a broker can be unregistered only after it has stopped. */
     private static Remedy leaving(Remedy remedy, Server leaving, List<String> pods, Server staying, String ids) {
         AdminTools tools = new AdminTools(staying);
         tools.reassign(ids, remedy::before);
@@ -82,10 +83,10 @@ final class BrokerChange {
         }
         List<Action> commands = new ArrayList<>(List.of(Actions.gone(leaving.set(), pods)));
         commands.addAll(tools.loggedIn(unregister));
-        return remedy.after("Let the controllers forget the removed brokers." + tools.first(), commands);
+        return remedy.after("Unregister the removed brokers." + tools.first(), commands);
     }
 
-    /** The most replicas that a topic has by the settings. */
+    /** The highest configured replication factor. */
     private static int replicas(List<Server> servers) {
         int most = 1;
         for (Server server : servers) {
@@ -99,7 +100,7 @@ final class BrokerChange {
         return most;
     }
 
-    /** The ids of all brokers of the server's cluster in the new version, as it may have several sets of them. */
+    /** The ids of all brokers of the server's cluster in the new manifests, across StatefulSets. */
     private static String brokers(Server server, Versions versions) {
         StringJoiner ids = new StringJoiner(",");
         for (Server other : brokersBeside(server, versions.after())) {
@@ -108,7 +109,7 @@ final class BrokerChange {
         return ids.toString();
     }
 
-    /** The sets of brokers that have the server's cluster id; without one, only its own. */
+    /** The broker StatefulSets with the server's cluster id; only its own if it has no id. */
     static List<Server> brokersBeside(Server server, Documents documents) {
         String id = cluster(server);
         Collection<Document> near = id.isEmpty()
@@ -139,7 +140,7 @@ final class BrokerChange {
         return ids.toString();
     }
 
-    /** A set of brokers that is gone, while others of its cluster stay. */
+    /** Reports a broker StatefulSet that is removed while other brokers of its cluster remain. */
     static void left(Versions versions, Verdicts verdicts) {
         for (Pair gone : versions.pairs()) {
             Server old = gone.after() == null ? Server.nodeOf(gone.document()) : null;
@@ -155,7 +156,7 @@ final class BrokerChange {
                         Effect.AT_RISK,
                         FEWER,
                         gone.spot("spec", "replicas"),
-                        "brokers " + ids(old) + " go, and brokers " + ids + " stay",
+                        "removed broker ids: " + ids(old) + "; remaining: " + ids,
                         leaving(
                                 Remedy.steps().delete(gone.document()),
                                 old,
@@ -166,7 +167,7 @@ final class BrokerChange {
         }
     }
 
-    /** A new set of brokers beside the nodes of a cluster that runs. */
+    /** Reports a broker StatefulSet that is added to a running cluster. */
     static void joined(Versions versions, Verdicts verdicts) {
         for (Pair fresh : versions.pairs()) {
             Server now = fresh.before() == null ? Server.nodeOf(fresh.document()) : null;
@@ -189,7 +190,7 @@ final class BrokerChange {
                         Effect.IN_PLACE,
                         MORE,
                         fresh.spot("spec", "replicas"),
-                        "brokers " + ids(now) + " join brokers " + ids,
+                        "new broker ids: " + ids(now) + "; existing: " + ids,
                         use(now.set(), now, brokers(now, versions)));
             }
         }

@@ -11,6 +11,7 @@ import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemRules;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -24,43 +25,42 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
-/** What Kafka's nodes make of another version of their manifests. */
+/** Kafka's rules for {@code plan}: how a change of the manifests affects a running cluster. */
 public final class KafkaChange implements SystemRules {
     private static final Rule VOTERS = Rule.error(
             "kafka-voters-changed",
-            "the voters of a static quorum are fixed when it first forms: Kafka 3.6 refuses to start with others;"
-                    + " later versions start, and nodes without data can form a majority that has lost all metadata",
-            "Kafka 3.6.1 to 4.4.0, tried; Apache Kafka documentation: KRaft, dynamic controller quorum");
+            "the voters of a static KRaft quorum are fixed at bootstrap: Kafka 3.6 does not start with different voters;"
+                    + " later versions start, and empty controllers can form a majority that has lost all metadata",
+            "tested on Kafka 3.6.1 to 4.4.0; Apache Kafka documentation: KRaft, dynamic controller quorum");
     private static final Rule CLUSTER_ID = Rule.error(
             "kafka-cluster-id-changed",
-            "a disk keeps the cluster id that it was formatted with, and a node with another id stops",
+            "a volume keeps the cluster id that it was formatted with, and a node with a different id exits",
             "Apache Kafka: kafka.server.BrokerServer, meta.properties");
     private static final Rule NODE_ID = Rule.error(
             "kafka-node-id-changed",
-            "a disk keeps the id of its node, and partitions and votes belong to that id; a node with another id stops",
+            "a volume keeps its node id, which replicas and votes belong to; a node with a different id exits",
             "Apache Kafka: meta.properties");
     private static final Rule ROLES = Rule.error(
             "kafka-roles-changed",
-            "a node that no longer votes counts against the majority, and the replicas on a node that is no longer a"
-                    + " broker are lost",
+            "a voter that loses the controller role still counts toward the quorum size, and the replicas on a node that"
+                    + " loses the broker role are lost",
             "Apache Kafka documentation: process.roles");
     private static final Rule NEWER = Rule.info(
             "kafka-metadata-version",
             "after an upgrade, the cluster keeps the old metadata.version, and features of the new version stay off until it"
-                    + " is raised",
+                    + " is upgraded",
             "Apache Kafka documentation: upgrading");
     private static final Rule OLDER = Rule.warning(
             "kafka-image-older",
-            "a node stops when it does not know the cluster's metadata.version: that of the version that formatted"
-                    + " the disks,"
-                    + " or that was set after an upgrade, and it can be lowered only over versions that changed no"
-                    + " metadata",
+            "a node exits if it does not support the cluster's metadata.version, which is that of the version that formatted"
+                    + " the volumes or was set after an upgrade; it can be downgraded only across versions without"
+                    + " metadata changes",
             "Apache Kafka documentation: upgrading to 4.0.1, metadata downgrade; KIP-778");
 
     private static final Rule PROTOCOL = Rule.warning(
             "kafka-listener-protocol-changed",
-            "a listener speaks one protocol, so during a rolling restart, its clients reach only some of the brokers, and"
-                    + " brokers that use it do not reach each other",
+            "a listener has one security protocol, so during a rolling restart, its clients reach only some of the brokers, and"
+                    + " brokers that use it cannot reach each other",
             "Apache Kafka documentation: listener.security.protocol.map");
 
     static final String CLUSTER_VARIABLE = "CLUSTER_ID";
@@ -97,13 +97,13 @@ public final class KafkaChange implements SystemRules {
         if (after.isController()) {
             return ScaleContract.impossible(
                     VOTERS,
-                    set.before().replicas() + " -> " + set.after().replicas() + " voters; "
-                            + set.after().replicas() + " survive the loss of "
-                            + (set.after().replicas() - 1) / 2,
-                    "keep the number of nodes that vote; "
+                    set.before().replicas() + " -> " + Counts.of(set.after().replicas(), "voter") + "; a quorum of "
+                            + set.after().replicas() + " tolerates "
+                            + Counts.of((set.after().replicas() - 1) / 2, "failure"),
+                    "keep the number of controllers; "
                             + (set.after().document().isGenerated()
-                                    ? "for more brokers: call .moreBrokers(n), which adds nodes that do not vote"
-                                    : "for more brokers: add a StatefulSet with other node ids, KAFKA_PROCESS_ROLES=broker and the"
+                                    ? "for more brokers, call .moreBrokers(n), which adds broker-only nodes"
+                                    : "for more brokers, add a StatefulSet with different node ids, KAFKA_PROCESS_ROLES=broker and the"
                                             + " same voters"));
         }
         return set.after().replicas() > set.before().replicas()
@@ -124,11 +124,11 @@ public final class KafkaChange implements SystemRules {
                         CLUSTER_VARIABLE,
                         set.after().document().isGenerated()
                                 ? "call " + clusterId(before.env(CLUSTER_VARIABLE))
-                                : "keep the old one");
-                nodes.variable(NODE_ID, after.variableOf(ConfigKey.NODE_ID), "keep where the id comes from");
+                                : "keep the old cluster id");
+                nodes.variable(NODE_ID, after.variableOf(ConfigKey.NODE_ID), "keep the old source of the node id");
                 if (!new TreeSet<>(before.items(ConfigKey.ROLES)).equals(new TreeSet<>(after.items(ConfigKey.ROLES)))) {
                     nodes.variable(
-                            ROLES, after.variableOf(ConfigKey.ROLES), "make a set of its own for the other role");
+                            ROLES, after.variableOf(ConfigKey.ROLES), "add a separate StatefulSet for the other role");
                 }
                 nodes.voters(told);
                 nodes.protocols();
@@ -141,7 +141,7 @@ public final class KafkaChange implements SystemRules {
         RemovedUsers.check(versions, verdicts);
     }
 
-    /** Voters whose set is gone, while others found a cluster of the same id: clients would find it empty. */
+    /** Reports new controllers that replace a removed StatefulSet under the same cluster id: they bootstrap an empty cluster. */
     private static void replaced(Versions versions, Verdicts verdicts) {
         for (Pair gone : versions.pairs()) {
             Server old = gone.after() == null ? Server.nodeOf(gone.document()) : null;
@@ -157,19 +157,18 @@ public final class KafkaChange implements SystemRules {
                             Effect.AT_RISK,
                             VOTERS,
                             fresh.spot("spec", "template"),
-                            now.set().document() + " would vote instead of "
-                                    + old.set().document() + ": an empty cluster under the same id",
-                            "give the new cluster another name, mirror topics to it"
-                                    + " (MirrorMaker 2), and "
-                                    + "move clients when it has caught up");
+                            now.set().document() + " would replace the controllers of "
+                                    + old.set().document() + ", and bootstrap an empty cluster with the same id",
+                            "give the new cluster a different name, mirror the topics to it with MirrorMaker 2, and"
+                                    + " switch the clients when it has caught up");
                 }
             }
         }
     }
 
-    /** One set of nodes in both versions. */
+    /** One StatefulSet in the old and the new manifests. */
     private record Members(StatefulSetPair set, Server before, Server after, Versions versions, Verdicts verdicts) {
-        /** A variable that must stay as it is. */
+        /** Reports a change of a variable that must not change. */
         void variable(Rule rule, String name, String instead) {
             MapNode old = before.variable(name);
             MapNode now = after.variable(name);
@@ -187,10 +186,10 @@ public final class KafkaChange implements SystemRules {
         private static String text(MapNode variable) {
             String value = Nodes.text(variable, "value");
             String field = Nodes.text(variable, "valueFrom", "fieldRef", "fieldPath");
-            return value.isEmpty() ? (field.isEmpty() ? "(from elsewhere)" : field) : value;
+            return value.isEmpty() ? (field.isEmpty() ? "(from a reference)" : field) : value;
         }
 
-        /** One list is many sets' list; where the number of nodes that vote changes, that says it already. */
+        /** Reports a changed voter list once for all StatefulSets. A changed number of voters is reported by {@code scaling}. */
         void voters(Set<String> told) {
             List<String> old = before.items(ConfigKey.VOTERS);
             List<String> now = after.items(ConfigKey.VOTERS);
@@ -206,15 +205,15 @@ public final class KafkaChange implements SystemRules {
                         Effect.AT_RISK,
                         VOTERS,
                         set.variable(KafkaPlanner.CONTAINER, name, before, after),
-                        lost.size() + " of " + old.size() + " voters are different: " + String.join(", ", lost)
-                                + (lost.size() * 2 > old.size() ? "; no majority of the old ones is left" : ""),
-                        "keep ids, names and port of the voters; a new name, namespace, cluster domain, first"
-                                + " ordinal or "
-                                + "controller port means another cluster, to which topics are mirrored (MirrorMaker 2)");
+                        lost.size() + " of " + Counts.of(old.size(), "voter") + " changed: " + String.join(", ", lost)
+                                + (lost.size() * 2 > old.size() ? "; no majority of the old voters is left" : ""),
+                        "keep the voters' ids, host names and port; a new name, namespace, cluster domain, first"
+                                + " ordinal or controller port needs a new cluster, to which you mirror the topics with"
+                                + " MirrorMaker 2");
             }
         }
 
-        /** A broker speaks one protocol on each of its listeners. */
+        /** Reports listeners whose security protocol changes. */
         void protocols() {
             String between = after.setting(ConfigKey.INTER_BROKER_LISTENER);
             boolean clients = false;
@@ -240,10 +239,10 @@ public final class KafkaChange implements SystemRules {
             Remedy remedy = Remedy.steps();
             if (clients) {
                 remedy.before(
-                        "Prepare the clients: the protocol changes for all of them at once. To move them one by one, apply another"
+                        "Prepare the clients: the protocol changes for all of them at once. To migrate them one by one, add another"
                                 + " listener before this change"
                                 + (set.after().document().isGenerated() ? " (.listener(name, port))" : "")
-                                + ", and let them use it.",
+                                + ", and switch them to it.",
                         List.of());
             }
             if (members) {
@@ -257,13 +256,13 @@ public final class KafkaChange implements SystemRules {
                     remedy);
         }
 
-        /** Any broker can answer for the cluster; tools that ask a controller fail. Source: apache/kafka issue 19198. */
+        /** Uses a broker, because the tools fail against a controller. Source: apache/kafka issue 19198. */
         private static AdminTools tools(Server server, Documents documents) {
             List<Server> brokers = BrokerChange.brokersBeside(server, documents);
             return new AdminTools(brokers.isEmpty() ? server : brokers.get(0));
         }
 
-        /** Brokers go on with the old format, so that a way back is left. Source: FeatureCommand of 4.4.0, tried. */
+        /** An upgrade keeps the old metadata version, so a rollback stays possible. Source: FeatureCommand of 4.4.0, tested. */
         private void newer(Version was, Version is) {
             String release = is.major() + "." + is.minor();
             AdminTools tools = tools(after, versions.after());
@@ -278,8 +277,8 @@ public final class KafkaChange implements SystemRules {
                     Remedy.steps()
                             .after(
                                     "When every node runs Kafka " + release
-                                            + " and all works, let the cluster use the new"
-                                            + " features. There is no way back to " + was + " afterwards."
+                                            + " and the cluster is healthy, finalize the upgrade to enable the new"
+                                            + " features. You cannot roll back to " + was + " afterwards."
                                             + tools.first(),
                                     tools.loggedIn(List.of(upgrade.endingRollback()))));
         }
@@ -308,7 +307,7 @@ public final class KafkaChange implements SystemRules {
                         OLDER,
                         set.image(KafkaPlanner.CONTAINER, before, after),
                         "Kafka " + was + " -> " + is,
-                        "this works only if the older version knows the cluster's metadata.version, which this tells: "
+                        "downgrade only if the older version supports the cluster's metadata.version. Check it with: "
                                 + tools(before, versions.before()).printed("kafka-features", "describe"));
             }
         }

@@ -25,7 +25,7 @@ final class RemovedUsers {
     private static final Rule KEPT = Rule.warning(
             "kafka-user-not-deleted",
             "SCRAM credentials are in the cluster's metadata, and the Job only adds and updates them",
-            "Kafka 4.4.0, tried");
+            "tested on Kafka 4.4.0");
 
     private RemovedUsers() {}
 

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** What is true of RabbitMQ's nodes, with the official image. */
+/** The system description of RabbitMQ, for the Docker official image. */
 public final class RabbitMq {
     static final String NODE_NAME = "RABBITMQ_NODENAME";
     static final String LONG_NAMES = "RABBITMQ_USE_LONGNAME";
@@ -31,7 +31,7 @@ public final class RabbitMq {
     private static final Pattern REMOVED = Pattern.compile("RABBITMQ_(DEFAULT_(PASS|USER)_FILE|VM_MEMORY_HIGH_WATERMARK"
             + "|(MANAGEMENT_)?SSL_(CACERTFILE|CERTFILE|DEPTH|FAIL_IF_NO_PEER_CERT|KEYFILE|VERIFY))");
 
-    /** Source of the ways: rabbitmq/rabbitmq-website docs/upgrade.md; release notes of 4.3. */
+    /** Source of the upgrade paths: rabbitmq/rabbitmq-website docs/upgrade.md; release notes of 4.3. */
     private static final Releases RELEASES = Releases.of("rabbitmq:%s-management", "rabbitmq", "3.10")
             .series("3.13.7", "2024-09-17")
             .series("4.0.9", "2025-04-15")
@@ -50,30 +50,30 @@ public final class RabbitMq {
             .growing(RabbitMq::grow)
             .shrinking(RabbitMq::shrink)
             .upgrading(RabbitMq::upgrade)
-            .downgrading(set -> Remedy.fix("keep the version: RabbitMQ does not support going back"))
+            .downgrading(set -> Remedy.fix("keep the version: RabbitMQ does not support downgrades"))
             .health(RabbitMqHealth::question)
             .logMessages(RabbitMqHealth.logMessages())
             .recovery(RabbitMqRecovery::commands)
             .releases(RELEASES)
             .data(HOME, "MNESIA", "mnesia")
-            // The directory of the data has the node's name.
+            // The data directory is named after the node.
             .identities(NODE_NAME)
-            // The management plugin and that of Prometheus.
+            // The management and Prometheus plugins.
             .ports(15672, 15692)
             .credentials(container -> RabbitMqCredentials.ALL)
             .endings(
                     // rabbitmq/rabbitmq-server rabbit_ff_registry_factory.erl.
                     new Ending(
                             "It must be enabled before upgrading RabbitMQ",
-                            "the old version ran without a feature flag that this version needs. Set the old image"
-                                    + " again, wait until all pods run, call rabbitmqctl enable_feature_flag all in"
-                                    + " one of them, and then upgrade, one minor version after the other",
+                            "the old version ran without a feature flag that this version requires. Roll back to the old"
+                                    + " image, wait until all pods are running, run rabbitmqctl enable_feature_flag all in"
+                                    + " one of them, and then upgrade one minor version at a time",
                             "rabbitmqctl",
                             "list_feature_flags"),
                     // erlang/otp lib/kernel/src/auth.erl check_attributes.
                     new Ending(
                             "must be accessible by owner only",
-                            "fsGroup gave the pod's group access to the cookie file, and Erlang refuses that. Add an"
+                            "fsGroup made the Erlang cookie file group-accessible, which Erlang rejects. Add an"
                                     + " init container with the same volume and the same user that runs chmod 600"
                                     + " /var/lib/rabbitmq/.erlang.cookie"),
                     // rabbitmq/rabbitmq-server rabbit_prelaunch_errors.erl, rabbit_mnesia.erl; cluster-operator pull
@@ -90,25 +90,25 @@ public final class RabbitMq {
                     // rabbitmq/rabbitmq-server rabbit_khepri.erl format_inconsistent_cluster_message.
                     new Ending(
                                     "thinks it's clustered with node",
-                                    "the other member no longer lists this one: it was removed, or the other one lost its"
+                                    "the other node no longer lists this one: this node was removed, or the other one lost its"
                                             + " volume",
                                     "rabbitmqctl",
                                     "cluster_status")
-                            .destructive("{copy} has the cluster's data: delete {pod} and its PVC, and it joins anew;"
-                                    + " queues that only it has are lost"))
+                            .destructive("{copy} has the cluster's data: delete {pod} and its PVC, and it rejoins as a new node;"
+                                    + " queues that exist only on it are lost"))
             .rules(
                     new SystemRule(
                             Rule.error(
                                     "rabbitmq-variable-removed",
-                                    "the container stops: 'deprecated environment variables detected'",
+                                    "the container exits: 'deprecated environment variables detected'",
                                     "docker-library/rabbitmq docker-entrypoint.sh"),
                             server -> server.placeOfAny(REMOVED.asMatchPredicate()),
                             "the image no longer reads this variable",
-                            "set the same in a file below /etc/rabbitmq/conf.d"),
+                            "move the setting to a file in /etc/rabbitmq/conf.d"),
                     new SystemRule(
                             Rule.warning(
                                     "rabbitmq-short-node-name",
-                                    "nodes call each other rabbit@POD, which no DNS server knows, so each one stays alone",
+                                    "nodes address each other as rabbit@POD, which does not resolve in DNS, so they do not form a cluster",
                                     "RabbitMQ documentation: clustering, node names; docker-library/rabbitmq"
                                             + " docker-entrypoint.sh"),
                             server -> hasShortName(server) ? "env " + NODE_NAME : "",
@@ -118,7 +118,7 @@ public final class RabbitMq {
                     new SystemRule(
                             Rule.error(
                                     "rabbitmq-long-name-refused",
-                                    "Erlang connects to names with a domain only where it is told to, so each node stays alone",
+                                    "Erlang accepts fully qualified node names only with long names enabled, so the nodes do not form a cluster",
                                     "RabbitMQ documentation: clustering, node names"),
                             server -> lacksLongNames(server) ? "env " + NODE_NAME : "",
                             "the node's name has a domain, and " + LONG_NAMES + " is not true",
@@ -126,11 +126,11 @@ public final class RabbitMq {
                     new SystemRule(
                             Rule.warning(
                                     "rabbitmq-cookie-missing",
-                                    "each node makes up a cookie of its own, and nodes with different cookies refuse each"
+                                    "each node generates its own cookie, and nodes with different cookies reject each"
                                             + " other",
                                     "RabbitMQ documentation: clustering, Erlang cookie"),
                             server -> lacksCookie(server) ? "volumeMounts" : "",
-                            "the nodes have no common Erlang cookie",
+                            "the nodes have no shared Erlang cookie",
                             "mount one at " + COOKIE + " with mode 0600, or set RABBITMQ_ERLANG_COOKIE from a Secret"));
 
     private RabbitMq() {}
@@ -143,12 +143,12 @@ public final class RabbitMq {
         }
         return Remedy.steps()
                 .then(Actions.rolled(set.after()))
-                .after("Queues stay on the old nodes. Give quorum queues a replica on the new ones.", commands);
+                .after("Add a replica of each quorum queue to the new nodes: existing queues stay on the old ones.", commands);
     }
 
     /**
-     * Before the apply: afterwards, those that are left may have no majority that could let the others go. The command also
-     * takes the node out of quorum queues and streams, which keep their messages on the others. Source:
+     * Removes the nodes before the apply, because afterwards the remaining ones may lack a majority. The command also
+     * removes the node from quorum queues and streams, which keep their messages on the other nodes. Source:
      * rabbitmq/rabbitmq-server forget_cluster_node_command.ex, v3.12.14 and v4.3.5.
      */
     private static Remedy shrink(StatefulSetPair set) {
@@ -156,7 +156,7 @@ public final class RabbitMq {
         UnaryOperator<Action> forget = action -> action.deletingData().doneIf("not in the cluster|not_a_cluster_node");
         List<String> removed = set.removedPods();
         for (String pod : removed) {
-            // Of two replicas, both have to agree that one of them goes.
+            // With two replicas, both must be running to remove one of them.
             if (set.after().replicas() == 1 && pod.equals(removed.get(removed.size() - 1))) {
                 commands.addAll(
                         run(set, set.before().firstPod(), Action::disrupting, "rabbitmq-queues", "shrink", node(set.before(), pod)));
@@ -169,10 +169,10 @@ public final class RabbitMq {
         boolean isOld = version != null && !version.isAtLeast(Version.of(3, 13, 0));
         return Remedy.steps()
                 .before(
-                        "Let the nodes that go leave the cluster. Classic queues on them are lost, so empty them first."
+                        "Remove the nodes from the cluster. Classic queues on them are lost, so drain those queues first."
                                 + (isOld
-                                        ? " Streams still count these nodes afterwards, so take each away with"
-                                                + " rabbitmq-streams delete_replica STREAM NODE before."
+                                        ? " This version does not remove their stream replicas, so first delete each with"
+                                                + " rabbitmq-streams delete_replica STREAM NODE."
                                         : ""),
                         commands)
                 .withoutVolumes(set);
@@ -185,11 +185,12 @@ public final class RabbitMq {
         if (was.major() < 4 && is.major() >= 4) {
             // Source: rabbitmq/rabbitmq-server release-notes/4.0.1.md.
             steps.before(
-                    "Ask whether 3.13 has its metadata in Khepri. If khepri_db is enabled, do not go on: 4.x cannot read the"
-                            + " data. Make a new cluster, and move the messages to it.",
+                    "Check whether 3.13 stores its metadata in Khepri. If khepri_db is enabled, stop here: 4.x cannot read the"
+                            + " data. Create a new cluster, and migrate the messages to it.",
                     run(set, set.before().firstPod(), Action::manual, "rabbitmqctl", "list_feature_flags", "name", "state"));
             steps.before(
-                    "Replace mirrored queues, which have a policy with ha-mode, by quorum queues: 4.0 keeps one copy of each.",
+                    "Replace classic mirrored queues, which have a policy with ha-mode, with quorum queues: 4.0 removes mirroring,"
+                            + " and keeps one copy of each.",
                     List.of());
         }
         return steps.before(
@@ -197,7 +198,7 @@ public final class RabbitMq {
                 run(set, set.before().firstPod(), Action::endingRollback, "rabbitmqctl", "enable_feature_flag", "all"));
     }
 
-    /** What the pod's node is called; empty where the manifest does not show it. */
+    /** The pod's RabbitMQ node name; empty if the manifest does not show it. */
     static String node(Workload set, String pod) {
         for (Server server : SPEC.servers(set)) {
             String node = server.env(NODE_NAME).replace("$(POD_NAME)", pod);
@@ -208,7 +209,7 @@ public final class RabbitMq {
         return "";
     }
 
-    /** Runs a program of the image in the pod; nothing where one of the words is not known. */
+    /** Runs a command in the pod; returns no action if an argument is unknown. */
     private static List<Action> run(StatefulSetPair set, String pod, UnaryOperator<Action> how, String... words) {
         List<Action> commands = new ArrayList<>();
         if (!List.of(words).contains("")) {

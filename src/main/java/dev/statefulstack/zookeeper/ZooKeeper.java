@@ -18,30 +18,30 @@ import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What is true of ZooKeeper's servers, with the official image. */
+/** The system description of ZooKeeper, for the Docker official image. */
 public final class ZooKeeper {
     private static final String LOG = "ZOO_DATA_LOG_DIR";
     private static final String EXTRA = "ZOO_CFG_EXTRA";
 
-    /** A probe that passes only in a majority. */
+    /** Matches a probe that passes only with a quorum. */
     private static final Pattern HAS_LEADER = Pattern.compile("Mode|zkServer\\.sh status");
 
     public static final SystemSpec SPEC = SystemSpec.of("zookeeper")
-            // ZooKeeper 3.9.4, tried: 1 -> 3 lost all data, 1 -> 2 -> 3 kept it.
+            // Tested on ZooKeeper 3.9.4: 1 -> 3 lost all data, 1 -> 2 -> 3 kept it.
             .growing(ZooKeeper::scale)
             .shrinking(ZooKeeper::scale)
-            // zookeeper.apache.org, news: the ends of life of 3.5, 3.6 and 3.7. Nothing follows: 3.8.4 reads what 3.9.4
-            // wrote (tried).
+            // zookeeper.apache.org, news: the end of life of 3.5, 3.6 and 3.7. A downgrade needs no steps: 3.8.4 reads the
+            // data of 3.9.4 (tested).
             .upgrading(ZooKeeper::upgrade)
             .health(ZooKeeper::health)
             .releases(Releases.of("zookeeper:%s", "zookeeper", "3.9").series("3.9.7", ""))
             .data("/data", "DATA_DIR", "dataDir")
-            // The HTTP server for commands.
+            // The AdminServer.
             .ports(8080)
             .voters(new ServerFacts.Voters(
                     List.of(
                             ServerFacts.ListedIn.of("ZOO_SERVERS"),
-                            // Confluent's image separates servers by what others put before the port of clients.
+                            // Confluent's image separates servers with a semicolon, which others put before the client port.
                             new ServerFacts.ListedIn("ZOOKEEPER_SERVERS", "; ")),
                     List.of("zookeeper", "cp-zookeeper"),
                     false))
@@ -50,7 +50,7 @@ public final class ZooKeeper {
                     // apache/zookeeper QuorumPeerConfig.checkValidity.
                     new Ending(
                             "myid file is missing",
-                            "the folder dataDir of zoo.cfg has no file myid. The image writes that file to"
+                            "the dataDir of zoo.cfg has no myid file. The image writes that file to"
                                     + " ZOO_DATA_DIR (/data), with the number in ZOO_MY_ID: set dataDir=/data, and"
                                     + " ZOO_MY_ID to the pod's ordinal + 1"),
                     // apache/zookeeper FileTxnSnapLog.restore.
@@ -60,12 +60,12 @@ public final class ZooKeeper {
                                             + " upgrade from 3.4: start once with JVMFLAGS=-Dzookeeper.snapshot.trust.empty=true",
                                     "zkServer.sh",
                                     "status")
-                            .destructive("{copy} has the data: delete {pod} and its PVCs, and it copies it"))
+                            .destructive("{copy} has the data: delete {pod} and its PVCs, and it syncs from the leader"))
             .replicated(set -> true)
             // apache/zookeeper Learner.registerWithLeader.
             .logMessages(LogMessage.of(
                     "Leaders epoch, \\w+ is less than accepted epoch",
-                    Fact.cause("it refuses a leader whose epoch is older than its own")
+                    Fact.cause("it rejects a leader whose epoch is older than its own")
                             .why("servers that lost their volumes have formed a new ensemble, and this one may have"
                                     + " the only copy of the data. Keep its volume, and see 'Most disks are lost' on"
                                     + " the page about day-2 operations")))
@@ -79,13 +79,13 @@ public final class ZooKeeper {
                                             + " acknowledged writes",
                                     "31z4/zookeeper-docker Dockerfile: VOLUME /datalog"),
                             server -> losesLog(server) ? "env " + LOG : "",
-                            "the transaction logs are in a directory that is not on a volume claim",
-                            "set " + LOG + " to a directory on the claim, such as /data/log"),
+                            "the transaction log directory is not on a PVC",
+                            "set " + LOG + " to a directory on the PVC, such as /data/log"),
                     new SystemRule(
                             Rule.warning(
                                     "zookeeper-binds-to-name",
-                                    "a server that binds to its own DNS name stops if the name does not resolve yet",
-                                    "ZooKeeper 3.9.4, tried: exit code 14; confluentinc/cp-helm-charts issue 205"),
+                                    "a server that binds to its own DNS name exits if the name does not resolve yet",
+                                    "tested on ZooKeeper 3.9.4: exit code 14; confluentinc/cp-helm-charts issue 205"),
                             server -> bindsToName(server) ? "env " + EXTRA : "",
                             "quorumListenOnAllIPs is not true",
                             "add quorumListenOnAllIPs=true"));
@@ -93,8 +93,8 @@ public final class ZooKeeper {
     private ZooKeeper() {}
 
     /**
-     * A majority of the old servers and one of the new ones must share a server, or they elect two leaders, and one of them may
-     * lack data. That is so where the number changes by one.
+     * The old and the new quorum must overlap, or they can elect two leaders, one of which may lack data. They always overlap
+     * if the ensemble size changes by one.
      */
     private static Remedy scale(StatefulSetPair set) {
         Server now = SPEC.servers(set.after()).get(0);
@@ -104,24 +104,24 @@ public final class ZooKeeper {
         if (was > 1 && (now.isUnseen(EXTRA) || now.env(EXTRA).contains("reconfigEnabled=true"))) {
             return Remedy.steps()
                     .before(
-                            "Change the members with reconfig in zkCli.sh. Their dynamicConfigFile has to be on the claim.",
+                            "Change the ensemble with reconfig in zkCli.sh. The dynamicConfigFile must be on the PVC.",
                             List.of());
         }
         int next = is > was ? was + 1 : was - 1;
         if (is != next) {
-            return Remedy.fix("one server at a time: apply " + next + " replicas"
+            return Remedy.fix("scale one server at a time: apply " + next + " replicas"
                     + (set.after().document().isGenerated()
                             ? ", with .allow(\"quorum-too-small\", reason) for two"
                             : ", and as many servers in ZOO_SERVERS")
-                    + "; the next number when all pods are ready. Otherwise, servers without the data can be a majority, and all is"
+                    + "; continue when all pods are ready. Otherwise, empty servers can form a quorum, and all data is"
                     + " lost");
         }
         if (is > was && is % 2 == 0 && set.after().isParallel() && Probes.asks(now, Probes.READINESS, HAS_LEADER)) {
-            // ZooKeeper 3.9.7, tried: two of three went on with the old list, and the other two never joined them.
+            // Tested on ZooKeeper 3.9.7: two of three kept the old server list, and the other two never joined them.
             return Remedy.steps()
                     .before(
-                            "Expect a pause. " + is + " servers need a larger majority than " + was
-                                    + ", so in a rolling update those with the new list can wait for ever.",
+                            "Expect downtime. " + is + " servers need a larger quorum than " + was
+                                    + ", so in a rolling update those with the new server list can wait forever.",
                             List.of(Actions.notice()))
                     .stopFirst(set);
         }
@@ -132,17 +132,17 @@ public final class ZooKeeper {
     private static Remedy upgrade(StatefulSetPair set) {
         Version was = SPEC.version(set.before());
         Remedy steps =
-                Remedy.steps().before("Go up one minor version at a time, to its latest patch version.", List.of());
+                Remedy.steps().before("Upgrade one minor version at a time, to its latest patch release.", List.of());
         return was == null || was.isAtLeast(Version.of(3, 5, 0))
                 ? steps
                 : steps.before(
-                        "Look for a file snapshot.* in version-2 of each server's data: newer versions do not start without one."
-                                + " Where there is none, start the new version once with"
+                        "Check that each server has a file snapshot.* in its version-2 directory: newer versions do not start without one."
+                                + " If there is none, start the new version once with"
                                 + " JVMFLAGS=-Dzookeeper.snapshot.trust.empty=true.",
                         List.of());
     }
 
-    /** A server without a quorum says that it is not currently serving requests (3.9.4, tried). */
+    /** A server without a quorum reports that it is not currently serving requests (tested on 3.9.4). */
     private static Health health(Server server) {
         return new Health(
                 server.text("name"),
@@ -151,7 +151,7 @@ public final class ZooKeeper {
                 answer -> !answer.contains("Mode: ")
                         ? answer
                         : answer.contains("Mode: standalone") && server.replicas() > 1
-                                ? "it stands alone, and is no member of an ensemble"
+                                ? "it runs in standalone mode, outside the ensemble"
                                 : "");
     }
 

@@ -158,7 +158,7 @@ class ImportTest {
                                 .withoutPlain()
                                 .withoutMemberPasswords());
                         """)
-                .contains("// - min.insync.replicas=1, because the stack has 2: ")
+                .contains("// - min.insync.replicas=1, because the stack uses 2: ")
                 .doesNotContain("sasl", "In no stack");
     }
 

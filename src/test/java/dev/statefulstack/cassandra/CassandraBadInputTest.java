@@ -114,7 +114,7 @@ class CassandraBadInputTest {
                 error(
                         GOOD.image("docker.io/bitnami/cassandra:5.0.5"),
                         "cassandra-image-unknown",
-                        "Bitnami's",
+                        "a Bitnami image",
                         "use cassandra:5.0.9"),
                 error(GOOD.image("db:1", CassandraImage.official("five")), "cassandra-image-unknown", "five"),
                 error(GOOD.image("db:1", null), "null-argument", ".image(\"db:1\", null)"),
@@ -168,7 +168,7 @@ class CassandraBadInputTest {
                                 .dataCenter("dc1", dc -> dc.replicas(3))
                                 .dataCenter("dc2", dc -> dc.replicas(3)),
                         "option-without-effect",
-                        ".replicas(6) has no effect: each data centre sets its own value"),
+                        ".replicas(6) has no effect: each datacenter sets its own value"),
                 warning(
                         GOOD.initialReplicas(3).dataCenter("dc1", dc -> dc.initialReplicas(3)),
                         "option-without-effect",
@@ -248,7 +248,7 @@ class CassandraBadInputTest {
                 error(GOOD.config("cluster_name", "x"), "cassandra-config-computed", ".clusterName(name)"),
                 error(GOOD.config("endpoint_snitch", "SimpleSnitch"), "cassandra-config-computed", "Gossiping"),
                 error(GOOD.config("seed_provider.class_name", "x"), "cassandra-config-computed", ".initialReplicas"),
-                error(GOOD.config("listen_address", "::"), "cassandra-config-computed", "its own address"),
+                error(GOOD.config("listen_address", "::"), "cassandra-config-computed", "its own IP address"),
                 error(GOOD.config("native_transport_port", "1"), "cassandra-config-computed", "9042"),
                 error(GOOD.config("initial_token", "0"), "cassandra-config-computed", ".numTokens(n)"),
                 error(GOOD.config("commitlog_directory", "/x"), "cassandra-config-computed", ".storage(size)"),
@@ -280,7 +280,7 @@ class CassandraBadInputTest {
                 error(GOOD.jvmOption("-Dcassandra.settings.a=b"), "cassandra-config-computed", ".config(key, value)"),
                 error(GOOD.jvmOption("-Dcassandra.config=file:///x"), "cassandra-config-computed", "seeds"),
                 error(GOOD.jvmOption("-Da=b -Dc=d"), "cassandra-config-value-illegal", "'-Da=b -Dc=d'"),
-                error(GOOD.jvmOption("Da=b"), "cassandra-config-value-illegal", "begins with a dash"),
+                error(GOOD.jvmOption("Da=b"), "cassandra-config-value-illegal", "starting with a dash"),
                 error(GOOD.jvmOption(null), "null-argument", ".jvmOption(null)"),
                 // environment
                 error(GOOD.env("CASSANDRA_SEEDS", "x"), "cassandra-config-computed", ".externalSeeds(names)"),
@@ -362,7 +362,7 @@ class CassandraBadInputTest {
                         withEnv("CASSANDRA_ENDPOINT_SNITCH", "SimpleSnitch"),
                         "cassandra-rack-without-gpfs",
                         "SimpleSnitch"),
-                error(withoutEnv("CASSANDRA_ENDPOINT_SNITCH"), "cassandra-rack-without-gpfs", "the image's own"),
+                error(withoutEnv("CASSANDRA_ENDPOINT_SNITCH"), "cassandra-rack-without-gpfs", "the image's default"),
                 error(withEnv("CASSANDRA_RACK", "r#1"), "cassandra-sed-unsafe-value", "CASSANDRA_RACK is 'r#1'"),
                 error(withEnv("CASSANDRA_LISTEN_ADDRESS", ""), "cassandra-listen-localhost", "''"),
                 error(withEnv("CASSANDRA_LISTEN_ADDRESS", "0.0.0.0"), "cassandra-listen-localhost", "'0.0.0.0'"),
@@ -477,7 +477,7 @@ class CassandraBadInputTest {
                                         .getMatchLabels()
                                         .put("statefulstack.dev/rack", "r1")),
                         "cassandra-pdb-per-rack",
-                        "counts cassandra-dc1-r1 and not cassandra-dc1-r2, cassandra-dc1-r3"));
+                        "selects cassandra-dc1-r1 but not cassandra-dc1-r2, cassandra-dc1-r3"));
     }
 
     static Stream<BadInput> mistakes() {

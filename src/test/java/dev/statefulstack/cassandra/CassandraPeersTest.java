@@ -184,7 +184,7 @@ class CassandraPeersTest {
         assertThat(TWO_CENTERS.contactPoint("dc2")).isEqualTo("cassandra-dc2.production.svc.cluster.local:9042");
         assertThatThrownBy(() -> TWO_CENTERS.contactPoint("dc3"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("cassandra has no data centre 'dc3'; there are dc1, dc2");
+                .hasMessage("cassandra has no datacenter 'dc3'; it has dc1, dc2");
     }
 
     @Test

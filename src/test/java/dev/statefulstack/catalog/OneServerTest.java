@@ -115,7 +115,7 @@ class OneServerTest {
     void moreVotersOfAStaticQuorumAreNeverApplied(String prefix) {
         Change change = change(kafka(prefix, 3), kafka(prefix, 5));
         assertThat(ids(change)).contains("at-risk kafka-voters-changed").doesNotContain("at-risk members-by-hand");
-        assertThat(change.text()).contains("Do not apply this change.", "keep the number of nodes that vote");
+        assertThat(change.text()).contains("Do not apply this change.", "keep the number of controllers");
     }
 
     private static String kafka(String prefix, int replicas) {

@@ -94,7 +94,7 @@ class ProcedureTest {
         assertThat(change.isApplicable()).isFalse();
         assertThat(commands(change)).isEmpty();
         assertThat(change.steps().get(0).title())
-                .startsWith("StatefulSet production/kafka: keep the number of nodes that vote");
+                .startsWith("StatefulSet production/kafka: keep the number of controllers");
         assertThat(change.text()).contains("Do not apply this change. What to do instead:\n1. ");
     }
 

@@ -204,7 +204,7 @@ class DoctorTest {
                 .contains(
                         "cause: pod db-1: the container db keeps exiting",
                         "its log says: member 9b35 has already been bootstrapped\n")
-                .contains("why:   the cluster still counts this member, whose data is gone.")
+                .contains("why:   this member has lost its data, but is still in the cluster's member list.")
                 .contains("next:  kubectl -n production exec db-0 -c db -- etcdctl member list\n");
     }
 

@@ -62,12 +62,12 @@ class KafkaCombinationsTest {
                 error(
                         stack.tls("kafka-tls").config("listener.name.controller.ssl.client.auth", "required"),
                         "kafka-listener-config-unread",
-                        "the listener CONTROLLER speaks PLAINTEXT",
+                        "the listener CONTROLLER uses PLAINTEXT",
                         "the controller listener is never encrypted"),
                 error(
                         stack.config("listener.name.client.ssl.client.auth", "required"),
                         "kafka-listener-config-unread",
-                        "the listener CLIENT speaks PLAINTEXT",
+                        "the listener CLIENT uses PLAINTEXT",
                         ".clientTls(secret)"),
                 error(
                         stack.env("KAFKA_LISTENER_NAME_INTERNAL_SSL_CLIENT_AUTH", "required"),
@@ -77,7 +77,7 @@ class KafkaCombinationsTest {
                 error(
                         stack.clientTls("kafka-tls").config("listener.name.client.plain.sasl.jaas.config", "x"),
                         "kafka-listener-config-unread",
-                        "CLIENT speaks SSL",
+                        "CLIENT uses SSL",
                         ".scram(secret, users...)"),
                 error(
                         stack.listener("PARTNERS", 9096).config("listener.name.partners.ssl.client.auth", "required"),
@@ -103,7 +103,7 @@ class KafkaCombinationsTest {
                         error(shaped.image("apache/kafka:3.6.2"), "kafka-version-too-old", "3.6.2"),
                         error(shaped.image("confluentinc/cp-kafka:7.5.3"), "kafka-version-too-old", "3.5.0"),
                         error(shaped.image("apache/kafka-native:4.4.0"), "kafka-image-unknown", "not recognised"),
-                        error(shaped.image("bitnamilegacy/kafka:4.0.0"), "kafka-image-unknown", "Bitnami's")));
+                        error(shaped.image("bitnamilegacy/kafka:4.0.0"), "kafka-image-unknown", "a Bitnami image")));
     }
 
     @ParameterizedTest

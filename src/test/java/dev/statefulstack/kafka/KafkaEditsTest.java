@@ -142,11 +142,11 @@ class KafkaEditsTest {
                         "kafka-heap-over-memory",
                         "the heap is 3072 MiB and the memory 2Gi",
                         "half of the memory"),
-                error(voters(voter(0, 0), voter(1, 1)), "kafka-two-voters", "2 nodes vote", "use 3 or 1"),
+                error(voters(voter(0, 0), voter(1, 1)), "kafka-two-voters", "has 2 voters", "use 3 or 1"),
                 warning(
                         voters(voter(0, 0), voter(1, 1), voter(2, 2), voter(3, 3)),
                         "kafka-even-voters",
-                        "4 nodes vote",
+                        "has 4 voters",
                         "use 5 or 3"),
                 error(
                         linked(CONFLUENT),
@@ -189,7 +189,7 @@ class KafkaEditsTest {
                 error(with("CLUSTER_ID", ""), "kafka-cluster-id-lost", "CLUSTER_ID is not set"),
                 error(without(GOOD, "kafka", "CLUSTER_ID"), "kafka-cluster-id-lost", "CLUSTER_ID is not set"),
                 error(with("CLUSTER_ID", "production"), "kafka-cluster-id-lost", "'production'", ".clusterId(id)"),
-                error(with("CLUSTER_ID", "5L6g3nShT-eMCtK--X86sw"), "kafka-cluster-id-public", "constant"),
+                error(with("CLUSTER_ID", "5L6g3nShT-eMCtK--X86sw"), "kafka-cluster-id-public", "default cluster id"),
                 error(
                         with(DEDICATED, "kafka-broker", "CLUSTER_ID", "rHHPmRBPTXW7rRJ4sWC3_Q"),
                         "kafka-cluster-id-differs",
@@ -205,7 +205,7 @@ class KafkaEditsTest {
                         "that of kafka-controller is '0@kafka-controller-0."),
                 error(voters(voter(0, 0), voter(1, 1), voter(1, 1)), "kafka-voter-twice", "1@kafka-1."),
                 error(voters(voter(0, 0), voter(1, 1), voter(2, 1)), "kafka-voter-twice", "2@kafka-1."),
-                error(voters(voter(0, 0), voter(1, 1)), "kafka-voters-incomplete", "2 voters, and 3 nodes vote"),
+                error(voters(voter(0, 0), voter(1, 1)), "kafka-voters-incomplete", "2 voters, and the manifests have 3 controllers"),
                 error(without(GOOD, "kafka", "KAFKA_CONTROLLER_QUORUM_VOTERS"), "kafka-voters-incomplete", "0 voters"),
                 error(
                         voters(voter(1, 0), voter(2, 1), voter(3, 2)),
@@ -227,8 +227,8 @@ class KafkaEditsTest {
                                 "kafka-broker",
                                 set -> set.getSpec().setOrdinals(null)),
                         "kafka-node-id-shared",
-                        "the id 0",
-                        "kafka-controller too",
+                        "the node id 0",
+                        "also used in kafka-controller",
                         "100"));
     }
 
@@ -410,7 +410,7 @@ class KafkaEditsTest {
                             put(set, "JMX_PORT", "5555");
                         }),
                         "kafka-tool-inherits-agent",
-                        "kafka-topics.sh, which finds JMX_PORT"),
+                        "kafka-topics.sh, which inherits JMX_PORT"),
                 error(
                         edited(set -> {
                             runs(container(set).getReadinessProbe(), "kafka-topics.sh", "--list");

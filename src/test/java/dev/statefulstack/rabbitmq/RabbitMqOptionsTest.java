@@ -134,6 +134,6 @@ class RabbitMqOptionsTest {
                     assertThat(finding.fix()).isEqualTo("remove it, and add the user to the Secret of .definitions");
                 });
         assertThatThrownBy(() -> stack.clientView().password("shop"))
-                .hasMessageContaining("name a Secret with the user's password: .envFromSecret(name, secret, key)");
+                .hasMessageContaining("use a Secret with the user's password: .envFromSecret(name, secret, key)");
     }
 }

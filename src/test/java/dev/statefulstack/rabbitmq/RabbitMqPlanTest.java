@@ -61,7 +61,7 @@ class RabbitMqPlanTest {
     void khepriOf313CannotBeUpgraded() {
         RabbitMqStack old = THREE.image("rabbitmq:3.13.7-management");
         assertThat(texts(old.yaml(), THREE.image("rabbitmq:4.2.8-management").yaml()))
-                .contains("If khepri_db is enabled, do not go on");
+                .contains("If khepri_db is enabled, stop here");
         assertThat(texts(
                         THREE.image("rabbitmq:4.2.8-management").yaml(),
                         THREE.image("rabbitmq:4.3.2-management").yaml()))
