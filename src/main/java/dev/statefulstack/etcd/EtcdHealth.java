@@ -28,13 +28,13 @@ final class EtcdHealth {
             Pattern.compile("\\[logterm: (\\d{1,18}), index: (\\d{1,18})] sent Msg(?:Pre)?Vote request");
 
     private static final Fact NO_SPACE = Fact.cause(
-                    "the NOSPACE alarm blocks all writes: the database has reached its quota")
+                    "the alarm NOSPACE blocks all writes: the database has reached its quota")
             .aboutCluster()
             .why("raise .quota(...) or --quota-backend-bytes, or free space with etcdctl compact and etcdctl defrag"
                     + " --cluster. Then run etcdctl alarm disarm")
             .next("etcdctl", "endpoint", "status", "--cluster", "--write-out=table");
 
-    private static final Fact CORRUPT = diverged("the CORRUPT alarm blocks all requests");
+    private static final Fact CORRUPT = diverged("the alarm CORRUPT blocks all requests");
 
     private EtcdHealth() {}
 

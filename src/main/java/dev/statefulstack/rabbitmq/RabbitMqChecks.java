@@ -111,7 +111,7 @@ final class RabbitMqChecks extends ChecksBase {
             add(LINE, line, what, "remove the call; .tls(secret) changes the ports");
         }
         if (!Names.holdsOnly(key, "._-/$") || line.get().value().indexOf('\n') >= 0) {
-            add(LINE, line, "the key is invalid, or the value has a line break", "use a setting such as \"heartbeat\", \"30\"");
+            add(LINE, line, "the key is invalid, or the value is not on one line", "use a setting such as \"heartbeat\", \"30\"");
         } else {
             known(line, key, key);
             ImageReference image = settings.imageReference();
