@@ -10,21 +10,21 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with the options of a system that only the user knows. */
+/** Validates the options of a custom stack. */
 final class CustomChecks {
     private static final Rule STORAGE_WITHOUT_PATH =
-            Rule.fatal("storage-without-path", "a volume that is not mounted stores nothing", "statefulstack");
+            Rule.fatal("storage-without-path", "an unmounted volume stores no data", "statefulstack");
     private static final Rule PATH_WITHOUT_STORAGE = Rule.fatal(
             "path-without-storage",
-            "the size of a volume cannot change in the manifest later, so there is no default",
+            "the size in a volumeClaimTemplate is immutable, so there is no default",
             "kubernetes/kubernetes pkg/apis/apps/validation/validation.go ValidateStatefulSetUpdate");
     private static final Rule ORDERED_QUORUM = Rule.warning(
             "quorum-started-in-order",
-            "a member that needs a majority to become ready waits forever for members that start only after it",
+            "a member that needs a quorum to become ready waits forever, because later members start only after it is ready",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go processReplica");
     private static final Rule LIVENESS_QUORUM = Rule.warning(
             "quorum-liveness",
-            "if the check needs a majority, losing the majority would also restart the surviving members",
+            "if the probe needs a quorum, losing the quorum also restarts the surviving members",
             "statefulstack");
 
     private final Settings settings;
@@ -73,7 +73,7 @@ final class CustomChecks {
         }
     }
 
-    /** Looks at the number of members that decide by majority. */
+    /** Validates the number of voting members. */
     static void majority(Settings settings, Report report) {
         Setting<Integer> setting = settings.replicasSetting();
         Integer members = setting == null ? null : setting.value();
@@ -84,13 +84,13 @@ final class CustomChecks {
             report.add(settings.finding(
                     QuorumRules.TOO_SMALL,
                     setting,
-                    "two members vote",
+                    "the quorum has 2 voting members",
                     "use .replicas(3), or .replicas(1) for development"));
         } else if (members > 0 && members % 2 == 0) {
             report.add(settings.finding(
                     QuorumRules.EVEN,
                     setting,
-                    members + " members vote",
+                    "the quorum has " + members + " voting members",
                     "use .replicas(" + (members - 1) + ") or .replicas(" + (members + 1) + ")"));
         }
     }
@@ -102,16 +102,16 @@ final class CustomChecks {
             add(
                     ORDERED_QUORUM,
                     inOrder,
-                    "members start in order and decide by majority",
-                    "leave the call out, or allow this rule where readiness needs no majority");
+                    "members start in order, but need a quorum",
+                    "remove the call, or allow this rule if readiness does not need a quorum");
         }
         Setting<?> liveness = process.livenessLikeReadiness();
         if (liveness != null) {
             add(
                     LIVENESS_QUORUM,
                     liveness,
-                    "liveness and readiness are the same check",
-                    "let liveness ask for no more than that the process answers, or leave it out");
+                    "the liveness probe is the same as the readiness probe",
+                    "use a liveness probe that only checks that the process responds, or remove it");
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.statefulstack.custom;
 import dev.statefulstack.stack.Option;
 import java.util.List;
 
-/** The options that stacks of any system add to those of their process. */
+/** The options that custom stacks have in addition to those of {@code ProcessBase}. */
 final class CustomOptions {
     static final Option<String> DATA = Option.of("data");
     static final Option<Boolean> MAJORITY = Option.of("majority");

@@ -10,12 +10,12 @@ import dev.statefulstack.stack.ProcessPlanner;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 
-/** Computes the plan of a system that is described by its ports, files and commands. */
+/** Computes the plan of a custom stack from its ports, files and commands. */
 final class CustomPlanner {
-    /** Seconds to stop. Source: Kubernetes' own default, terminationGracePeriodSeconds in core/v1. */
+    /** The termination grace period in seconds. Source: the default of terminationGracePeriodSeconds in core/v1. */
     private static final int GRACE = 30;
 
-    /** Seconds in which a member that starts and falls over again is noticed before the next one goes. */
+    /** Seconds to notice that a pod crashes after starting, before the next pod is replaced. */
     private static final int MIN_READY = 10;
 
     private CustomPlanner() {}

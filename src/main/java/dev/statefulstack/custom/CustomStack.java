@@ -15,21 +15,21 @@ import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 
 /**
- * A system that has no package of its own: members with names and numbers that they keep, of an image that the user
- * knows. {@code .image(...)} and {@code .port(...)} are enough.
+ * A StatefulSet with its Services, for a system that statefulstack has no built-in support for. Each pod has a stable name and ordinal.
+ * Only {@code .image(...)} and {@code .port(...)} are required.
  */
 @CheckReturnValue
 public final class CustomStack extends ProcessBase<CustomStack> {
     private static final String DEFAULT_CPU = "500m";
     private static final String DEFAULT_MEMORY = "1Gi";
 
-    /** As its objects are labelled. */
+    /** The value of the label {@code app.kubernetes.io/name}. */
     private final String system;
 
     private final Role role;
     private final List<Check> checks;
 
-    /** @param role of the members among the pods that are labelled like them */
+    /** @param role the labels that distinguish these pods from the system's other pods */
     CustomStack(Options options, String system, Role role, List<Check> checks) {
         super(options);
         this.system = system;
@@ -38,45 +38,42 @@ public final class CustomStack extends ProcessBase<CustomStack> {
     }
 
     /**
-     * A system called {@code name}, which is also the name of its client Service and StatefulSet.
+     * Creates a custom stack. The client Service and the StatefulSet get this name.
      *
-     * @param checks what is known about servers by their image, since this may describe one of them
+     * @param checks the checks of the built-in systems, which apply if the stack runs one of their images
      */
     public static CustomStack named(String name, List<Check> checks) {
         return new CustomStack(options(name, DEFAULT_CPU, DEFAULT_MEMORY), String.valueOf(name), Role.ALL, checks);
     }
 
     /**
-     * Sets where each member's volume is mounted; {@code .storage(size)} says how large it is. Default: no volume.
+     * Sets the mount path of each pod's persistent volume. Set its size with {@code .storage(size)}. Default: no volume.
      *
-     * @param path absolute. Let the system write below it: a new volume of ext4 holds {@code lost+found}
+     * @param path an absolute path. Keep the data in a subdirectory, because a new ext4 volume contains {@code lost+found}
      */
     public CustomStack data(String path) {
         return set(CustomOptions.DATA, path);
     }
 
-    /**
-     * Declares that members decide by majority, so that you get a finding if their number survives no failure. Default:
-     * no.
-     */
+    /** Declares that the pods form a majority quorum, which enables findings such as an even replica count. Default: no quorum. */
     public CustomStack majority() {
         return record(CustomOptions.MAJORITY, true);
     }
 
     /**
-     * Starts members one after the other, each when the one before is ready. Default: all at once, which also works for
-     * members that wait for each other.
+     * Starts each pod only after the previous one is ready ({@code OrderedReady}). Default: all pods start in parallel, which also works
+     * if they wait for each other.
      */
     public CustomStack startInOrder() {
         return record(CustomOptions.IN_ORDER, true);
     }
 
-    /** Sets how many seconds a member must be ready before the next one is replaced. Default: 10. */
+    /** Sets {@code minReadySeconds}: how long a pod must be ready before a rolling update replaces the next. Default: 10. */
     public CustomStack minReady(int seconds) {
         return set(CustomOptions.MIN_READY, seconds);
     }
 
-    /** Sets a command that runs in the container before the process is asked to stop, within the grace period. */
+    /** Sets the {@code preStop} hook: a command that runs in the container before SIGTERM, within the grace period. */
     public CustomStack beforeStop(String... command) {
         return words(CustomOptions.BEFORE_STOP, command);
     }

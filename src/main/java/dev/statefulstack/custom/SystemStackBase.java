@@ -19,24 +19,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A system that is described in the words which {@code StatefulStack.of(name)} has for any system: its class fills them in
- * for its users. What is true of its servers stands in a {@link SystemSpec}.
+ * The base class of systems that are implemented with the options of {@code StatefulStack.of(name)}: the subclass sets them for the
+ * user. A {@link SystemSpec} holds the facts about the system's servers.
  *
  * @param <S> the subclass
  */
 @CheckReturnValue
 public abstract class SystemStackBase<S extends SystemStackBase<S>> extends StackBase<S> {
     private static final Rule IMAGE = Rule.fatal(
-            "image-not-of-system", "variables, directories, programs and user depend on the image", "statefulstack");
+            "image-not-of-system", "the generated environment variables, paths, commands and user ID depend on the image", "statefulstack");
 
     private static final Rule VERSION = Rule.error(
             "image-version-unfit",
-            "settings depend on the version, and a server stops at one that it does not know",
+            "the generated settings depend on the version, and a server exits on an unknown setting",
             "statefulstack");
 
     private static final Rule UNTESTED = Rule.warning(
             "image-version-untested",
-            "nobody has looked whether the settings, and the steps that plan names, are right for this version",
+            "the generated settings and the steps that plan prints are not verified for this version",
             "statefulstack");
 
     private final SystemSpec system;
@@ -47,9 +47,9 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
     }
 
     /**
-     * Says what each member needs. The user's variables come after these.
+     * Configures the system's pods. The user's environment variables are added after these.
      *
-     * @param members has the name, image, number and size of the members already
+     * @param members already has the name, image, replicas and resources
      */
     protected abstract CustomStack members(CustomStack members, Settings settings);
 
@@ -59,34 +59,34 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
         return complete(planOf(members(members, settings)), settings);
     }
 
-    /** The first version that reads what the stack writes, where that is known. */
+    /** Returns the oldest version that accepts the generated configuration, or null if it is unknown. */
     protected @Nullable Version oldest() {
         return null;
     }
 
-    /** What to write instead of an image that is not the system's, whose name has this last part. */
+    /** Returns the fix for an unsupported image. {@code last} is the last path segment of the supported one. */
     protected String otherImage(String last) {
-        return "name one that ends in /" + last
-                + ", or describe the members of another image with StatefulStack.of(name)";
+        return "use an image whose name ends in /" + last
+                + ", or configure another image yourself with StatefulStack.of(name)";
     }
 
-    /** Whether members decide by majority. Default: yes. */
+    /** Returns whether the members form a majority quorum. Default: true. */
     protected boolean votes() {
         return true;
     }
 
-    /** Adds what the system has besides its members. */
+    /** Adds the system's other objects to the plan of its members. */
     protected Plan complete(Plan members, Settings settings) {
         return members;
     }
 
-    /** Other pods of the stack: the stack's name with this component behind it, and its image and size if they say no other. */
+    /** Returns a stack named {@code <stack>-<component>} for additional pods. It inherits this stack's image and resources. */
     protected final CustomStack besides(Settings settings, String component) {
         Options options = withoutEnv().called(settings.name() + "-" + component);
         return new CustomStack(options, system.name(), Role.component(component), List.of());
     }
 
-    /** What the members are called among the stack's pods. Those of Bitnami's charts are called like the system. */
+    /** Returns the labels that distinguish the members from other pods. Bitnami's charts use the system's name as the component. */
     protected Role role(Settings settings) {
         return settings.release() == null ? Role.ALL : Role.component(system.name());
     }
@@ -133,9 +133,9 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
                     VERSION,
                     settings.imageSetting(),
                     version == null
-                            ? "'" + settings.imageText() + "' does not say which version it is"
+                            ? "the tag of '" + settings.imageText() + "' contains no version"
                             : last + " " + version + " is older than " + oldest,
-                    "name a tag with a version from " + oldest + " on"));
+                    "use a tag with version " + oldest + " or later"));
         } else if (version != null) {
             Releases known = system.releases(last);
             if (known != null) {

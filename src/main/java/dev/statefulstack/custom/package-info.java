@@ -1,4 +1,4 @@
-/** Systems of which nothing is known but what the user says. */
+/** Stacks for custom images, and the base class of the built-in systems that are implemented with them. */
 @NullMarked
 package dev.statefulstack.custom;
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.deployment;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Env;
@@ -10,7 +11,7 @@ import dev.statefulstack.stack.ProcessChecks;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 
-/** Looks for what is wrong with the options of a headless Deployment. */
+/** Validates the options of a headless Deployment. */
 final class DeploymentChecks extends ChecksBase {
     private static final Rule NO_CLIENT_PORT = Rule.fatal(
             "headless-deploy-no-client-port",
@@ -18,23 +19,23 @@ final class DeploymentChecks extends ChecksBase {
             "statefulstack");
     private static final Rule IDENTITY = Rule.fatal(
             "headless-deploy-identity",
-            "pods of a Deployment are interchangeable: they have no ordinals and no volumes of their own",
+            "the pods of a Deployment are interchangeable: they have no ordinals and no per-pod volumes",
             "Kubernetes documentation: Deployments and StatefulSets");
     private static final Rule SINGLE = Rule.info(
             "headless-deploy-single-replica",
-            "clients have only one pod to choose, and while it is not ready, the name does not resolve",
+            "clients cannot balance across one pod, and the DNS name does not resolve while that pod is not ready",
             "coredns plugin/kubernetes/kubernetes.go findServices");
     private static final Rule SLEEP_PROGRAM = Rule.info(
             "drain-needs-sleep-program",
-            "below " + KubernetesVersion.SLEEP_ACTION
-                    + " a program of the image waits before the pod stops; where it is"
-                    + " missing the pod stops at once, and clients keep its address for some seconds",
+            "before Kubernetes " + KubernetesVersion.SLEEP_ACTION
+                    + ", the preStop hook runs the image's sleep program; if that is"
+                    + " missing, the pod stops immediately while clients still use its address",
             "kubernetes/enhancements KEP-3960");
     private static final Rule DRAIN_OVER_GRACE = Rule.fatal(
             "drain-over-grace",
-            "the drain is part of the grace period: the process would be killed before it is asked to stop, and"
-                    + " from Kubernetes "
-                    + KubernetesVersion.SLEEP_ACTION + " on the API server refuses it",
+            "the drain time counts toward the grace period, so the process would be killed before it receives SIGTERM;"
+                    + " Kubernetes "
+                    + KubernetesVersion.SLEEP_ACTION + " and later reject the pod",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateSleepAction");
 
     DeploymentChecks(Settings settings, Report report) {
@@ -45,13 +46,13 @@ final class DeploymentChecks extends ChecksBase {
         ProcessChecks process = new ProcessChecks(settings, report, Group.Kind.STATELESS);
         process.run();
         if (process.hasPorts() && DeploymentPlanner.open(settings).isEmpty()) {
-            add(NO_CLIENT_PORT, null, "clients can connect to none of the ports", "call .port(\"grpc\", 50051)");
+            add(NO_CLIENT_PORT, null, "the stack has no TCP client port", "call .port(\"grpc\", 50051)");
         }
         identity();
         drain(process);
         Setting<Integer> replicas = settings.replicasSetting();
         if (settings.replicas() == 1) {
-            add(SINGLE, replicas, "one pod", "use .replicas(2) or more");
+            add(SINGLE, replicas, "the Deployment has only one pod", "use .replicas(2) or more");
         }
     }
 
@@ -60,22 +61,22 @@ final class DeploymentChecks extends ChecksBase {
             add(
                     IDENTITY,
                     settings.storageSetting(),
-                    "a volume for each pod was asked for",
-                    "use StatefulStack.of(\"" + settings.name() + "\"), or .scratch(path) for what may be forgotten");
+                    "a Deployment cannot have a volume for each pod",
+                    "use StatefulStack.of(\"" + settings.name() + "\"), or .scratch(path) for temporary data");
         }
         if (settings.firstOrdinal() != 0) {
             add(
                     IDENTITY,
                     settings.firstOrdinalSetting(),
-                    "numbers were asked for",
-                    "leave the call out, or use StatefulStack.of(\"" + settings.name() + "\")");
+                    "a Deployment has no first ordinal",
+                    "remove the call, or use StatefulStack.of(\"" + settings.name() + "\")");
         }
         for (Setting<Env> env : settings.envSettings()) {
             if (env.get().source() == Env.Self.ORDINAL) {
                 add(
                         IDENTITY,
                         env,
-                        "the number of a pod was asked for",
+                        "the pods of a Deployment have no ordinal",
                         "use StatefulStack.of(\"" + settings.name() + "\")");
             }
         }
@@ -91,16 +92,16 @@ final class DeploymentChecks extends ChecksBase {
             add(
                     DRAIN_OVER_GRACE,
                     grace,
-                    "the process has " + grace.value() + " seconds to stop, and serves on for the first " + seconds,
+                    "the grace period is " + Counts.of(grace.value(), "second") + ", and the drain takes " + Counts.of(seconds, "second"),
                     "call .grace(" + (seconds + DeploymentPlanner.CALLS) + ") or more, or a shorter .drain(seconds)");
         }
         if (seconds > 0 && version != null && !version.isAtLeast(KubernetesVersion.SLEEP_ACTION)) {
             add(
                     SLEEP_PROGRAM,
                     drain,
-                    "Kubernetes " + version + " cannot wait " + seconds + " seconds by itself",
+                    "Kubernetes " + version + " has no sleep action to wait " + Counts.of(seconds, "second"),
                     "call .kubernetesVersion(\"" + KubernetesVersion.SLEEP_ACTION
-                            + "\") if the cluster is as new, or see that the image has a program sleep");
+                            + "\") if the cluster runs that version or later, or make sure that the image contains sleep");
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.statefulstack.deployment;
 
 import dev.statefulstack.stack.Option;
 
-/** The options that headless Deployments add to those of their process. */
+/** The options that headless Deployments have in addition to those of {@code ProcessBase}. */
 final class DeploymentOptions {
     static final Option<Integer> DRAIN = Option.of("drain");
     static final Option<Boolean> CLIENT_SERVICE = Option.of("clientService");

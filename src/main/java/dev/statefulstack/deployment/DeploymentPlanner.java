@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the plan of a headless Deployment. */
 final class DeploymentPlanner {
-    /** Seconds from a pod's deletion until no client finds its address: 5 for the controller, 30 in DNS, some to spare. */
+    /** Seconds from a pod's deletion until its address leaves DNS: 5 for the controller, 30 for DNS caches, and a margin. */
     static final int DRAIN = 40;
 
-    /** Seconds to stop: the drain, ten for calls that are under way, ten to spare. A longer drain needs more. */
+    /** The minimum grace period in seconds: the drain, 10 for in-flight calls, and a margin of 10. */
     private static final int GRACE = 60;
 
-    /** Seconds for calls that are under way when the drain is over. */
+    /** Seconds for calls that are in flight when the drain ends. */
     static final int CALLS = 10;
 
-    /** Seconds between two replaced pods: a client that has just asked DNS may not ask again for 30. */
+    /** Seconds between pod replacements: a client that has just queried DNS may not query again for 30 seconds. */
     private static final int MIN_READY = 30;
 
     private DeploymentPlanner() {}
@@ -62,7 +62,7 @@ final class DeploymentPlanner {
                 new Plan.Parts(List.of(pods), accesses, List.of(guard), List.of())));
     }
 
-    /** Readiness is what DNS publishes, so it asks the server itself; the first answer may take some minutes. */
+    /** DNS publishes ready pods, so the readiness probe queries the server. The startup probe allows it some minutes to start. */
     private static Lifecycle lifecycle(Settings settings, ProcessPlanner process, Port port) {
         Probe serves = port.isGrpc() ? Probe.grpc(port.name()) : Probe.tcp(port.name());
         Probe readiness = Objects.requireNonNull(process.readiness(serves.every(5)));

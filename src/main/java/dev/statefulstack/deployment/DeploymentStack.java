@@ -13,12 +13,16 @@ import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /**
- * A Deployment behind a headless Service: DNS gives clients the addresses of all pods that are ready, and they choose
- * among them for each call. Made for gRPC, whose clients would keep to one pod through a normal Service.
+ * A Deployment with a headless Service, for client-side load balancing. DNS returns the addresses of all ready pods, and the client picks
+ * one for each call. This suits gRPC, whose long-lived connections would stay with one pod behind a ClusterIP Service.
  *
- * <p>Three things are the application's: clients choose the policy {@code round_robin} (the default uses one address
- * only), servers end connections after some minutes (else clients never learn of new pods), and server certificates
- * carry the name of the headless Service.
+ * <p>Your application must do three things:
+ *
+ * <ul>
+ *   <li>Clients use the {@code round_robin} policy. The default policy uses only one address.
+ *   <li>Servers close connections after a few minutes. Otherwise clients never discover new pods.
+ *   <li>Server certificates include the name of the headless Service.
+ * </ul>
  */
 @CheckReturnValue
 public final class DeploymentStack extends ProcessBase<DeploymentStack> {
@@ -29,7 +33,7 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
         super(options);
     }
 
-    /** A Deployment called {@code name}, with the headless Service {@code <name>-headless}. */
+    /** Creates a Deployment with this name, and the headless Service {@code <name>-headless}. */
     public static DeploymentStack named(String name) {
         return new DeploymentStack(options(name, DEFAULT_CPU, DEFAULT_MEMORY)
                 .orElse(DeploymentOptions.DRAIN, DeploymentPlanner.DRAIN)
@@ -37,27 +41,26 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
     }
 
     /**
-     * Sets the seconds for which a pod that is stopping still serves. Default: 40, for a DNS that is cached for 30
-     * seconds, as kubeadm sets it; 15 are enough where it is 5. Clients ask DNS once when the pod closes their
-     * connections, and not again for 30 seconds: its address must be gone by then.
+     * Sets the connection draining time: the seconds that a terminating pod keeps serving. Default: 40, which suits kubeadm's DNS cache of
+     * 30 seconds. With a cache of 5 seconds, 15 is enough.
      *
-     * <p>Below Kubernetes 1.30 the image's own program {@code sleep} does the waiting.
+     * <p>Clients query DNS once when the pod closes their connections, and not again for 30 seconds, so the pod's address must be gone by
+     * then. Before Kubernetes 1.30, the image must contain the {@code sleep} program.
      */
     public DeploymentStack drain(int seconds) {
         return set(DeploymentOptions.DRAIN, seconds);
     }
 
-    /** Leaves out the Service {@code <name>}, which has one address for clients that do not balance themselves. */
+    /** Omits the ClusterIP Service {@code <name>}, which serves clients without client-side load balancing. */
     public DeploymentStack withoutClientService() {
         return record(DeploymentOptions.CLIENT_SERVICE, false);
     }
 
     /**
-     * The address that gRPC clients in the cluster dial:
-     * {@code dns:///grpc-service-headless.production.svc.cluster.local:50051}. Three slashes, since the DNS server is the
-     * cluster's own.
+     * Returns the gRPC target for clients in the Kubernetes cluster, such as
+     * {@code dns:///grpc-service-headless.production.svc.cluster.local:50051}. The three slashes select the pod's default DNS server.
      *
-     * @throws InvalidStackException if there is a finding of severity error
+     * @throws InvalidStackException if the stack has an error finding
      */
     public String target() {
         Settings settings = settings();

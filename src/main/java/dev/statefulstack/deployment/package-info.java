@@ -1,4 +1,4 @@
-/** Deployments whose clients choose among the pods themselves. */
+/** Deployments with a headless Service, for client-side load balancing. */
 @NullMarked
 package dev.statefulstack.deployment;
 

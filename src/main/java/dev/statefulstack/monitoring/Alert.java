@@ -1,14 +1,14 @@
 package dev.statefulstack.monitoring;
 
 /**
- * A reason to call somebody.
+ * A Prometheus alerting rule.
  *
- * @param name without that of the system
- * @param minutes for which the query must have an answer
- * @param query of Prometheus, with {@link Signals#OWN} among the labels
- * @param means what is the matter, in a sentence
- * @param next what breaks if nobody acts, and what helps
- * @param isNormalInUpdates whether it is also true while members are replaced one by one
+ * @param name the alert name without the system's prefix
+ * @param minutes how long the query must return a result before the alert fires
+ * @param query PromQL, with {@link Signals#OWN} among the label matchers
+ * @param means the summary: what is wrong, in one sentence
+ * @param next the description: the consequence, and what to do
+ * @param isNormalInUpdates whether the alert is suppressed during rolling updates
  */
 public record Alert(
         String name, String severity, int minutes, String query, String means, String next, boolean isNormalInUpdates) {
@@ -22,7 +22,7 @@ public record Alert(
         return new Alert(name, "warning", minutes, query, means, next, false);
     }
 
-    /** The same, silent while a ready member tells Prometheus nothing: it may be the leader that seems to be missing. */
+    /** Returns a copy that is suppressed while a ready member cannot be scraped: it may be the leader that seems to be missing. */
     public Alert exceptIfUnread() {
         String unread =
                 "up{$own,service=~\".*-headless\"} == 0 and on (namespace, pod) kube_pod_status_ready{condition=\"true\"} == 1";
@@ -30,7 +30,7 @@ public record Alert(
                 name, severity, minutes, query + "\nunless on () (" + unread + ")", means, next, isNormalInUpdates);
     }
 
-    /** The same, silent while the stack gets new pods: an update of many members takes longer than any fixed time. */
+    /** Returns a copy that is suppressed during rolling updates, which can outlast any fixed {@code for} duration. */
     public Alert exceptInUpdates() {
         return new Alert(name, severity, minutes, query, means, next, true);
     }

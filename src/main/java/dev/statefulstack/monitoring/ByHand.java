@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration of a Prometheus without an operator. Targets get the labels that the operator gives them, so all queries are the same. */
+/** The configuration for a Prometheus without the Operator. Targets get the Operator's labels, so that the queries are the same. */
 final class ByHand {
     private static final String META = "__meta_kubernetes_";
 

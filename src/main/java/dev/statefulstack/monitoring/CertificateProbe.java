@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the servers for their certificates, as a client does. So it also sees those that nobody renews, and a renewed one that a server
- * has not read.
+ * Reads the servers' certificates through a TLS handshake. This also covers certificates that are not renewed automatically, and renewed
+ * ones that a server has not reloaded.
  */
 final class CertificateProbe {
     /** Source: prometheus/blackbox_exporter v0.28.0 README.md, Dockerfile. */
@@ -27,13 +27,13 @@ final class CertificateProbe {
     private static final String FOLDER = "/etc/tls-probe";
     private static final String FILE = "modules.yaml";
 
-    /** Each question goes to one member, so the answers of some minutes are needed. */
+    /** Each probe reaches only one member, so the query covers several minutes. */
     static final Alert ALERT = Alert.warning(
             "CertificateEndsSoon",
             15,
             "min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{$own}[15m])) - time() < 7 * 86400",
-            "A server shows a certificate with less than 7 days left.",
-            "Clients will refuse it. Renew it in its Secret. If the Secret has a new one already, restart the pods.");
+            "A server's TLS certificate expires in less than 7 days.",
+            "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods.");
 
     private final Plan plan;
     private final String service;
@@ -45,7 +45,7 @@ final class CertificateProbe {
         this.port = port;
     }
 
-    /** For the first port for clients that has TLS; null where none has. */
+    /** Returns a probe of the first client port with TLS, or null if there is none. */
     static @Nullable CertificateProbe of(Plan plan, Predicate<Port> hasTls) {
         for (ServicePlan access : plan.parts().accesses()) {
             for (Port port : access.ports()) {

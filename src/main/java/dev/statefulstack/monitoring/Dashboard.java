@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** The dashboard of a stack, as Grafana's JSON. It has no <code>${...}</code>, which Flux would replace. */
+/** Generates a stack's Grafana dashboard. The JSON contains no <code>${...}</code>, which Flux would substitute. */
 final class Dashboard {
     /** Of Grafana's 24 columns. */
     private static final int WIDTH = 8;
@@ -20,11 +20,11 @@ final class Dashboard {
 
     private Dashboard() {}
 
-    /** The labels {@code own} select the stack's metrics. */
+    /** @param own the label matchers that select the stack's metrics */
     static ConfigData of(Plan plan, String system, List<Panel> panels, String own) {
         String stack = plan.labels().stack();
         String namespace = plan.site().namespace();
-        // One line for each panel: people read manifests in pull requests.
+        // One line per panel keeps the manifest readable in pull requests.
         StringJoiner lines = new StringJoiner(",\n    ");
         for (int i = 0; i < panels.size(); i++) {
             lines.add(Json.write(panel(panels.get(i), i, own)).replaceAll("\n *", ""));
@@ -38,7 +38,7 @@ final class Dashboard {
                         system + " " + id,
                         "panels",
                         lines.toString());
-        // The sidecar writes the files of all namespaces into one folder.
+        // Grafana's sidecar writes the files of all namespaces to one directory.
         return new ConfigData(
                         stack + "-dashboard",
                         Collections.singletonMap(namespace + "." + stack + ".json", text),

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What kube-state-metrics and the kubelets say of any stack. */
+/** The alerts and panels that every stack gets from kube-state-metrics and the kubelets. */
 final class KubernetesSignals {
     /** Longer than a member may take to stop. */
     private static final int MINUTES_BETWEEN_NEW_PODS = 15;
@@ -26,7 +26,7 @@ final class KubernetesSignals {
         for (Group group : plan.groups()) {
             if (Port.withRole(group.ports(), Port.Role.METRICS).equals(group.ports())
                     && plan.groups().size() > 1) {
-                // Exporters are no members: no client misses them.
+                // Skip exporters: clients do not depend on them.
                 continue;
             }
             String name = group.identity().group();
@@ -48,27 +48,27 @@ final class KubernetesSignals {
         }
     }
 
-    /** The labels of what is in the stack's namespace and has one of the names. These are DNS labels, so nothing needs an escape. */
+    /** Returns label matchers for these names in the stack's namespace. The names are DNS labels, so they need no escaping. */
     String select(String label, List<String> names) {
         return "namespace=\"" + namespace + "\"," + label + "=~\"" + String.join("|", names) + "\"";
     }
 
-    /** The query, without an answer while members are replaced. */
+    /** Wraps the query so that it returns nothing during a rolling update. */
     String exceptInUpdates(String query) {
         return "(" + query + ")\nunless on () (time() - kube_pod_created{" + select("pod", pods) + "} < "
                 + MINUTES_BETWEEN_NEW_PODS + " * 60)";
     }
 
     /**
-     * Those that fit the stack.
+     * Returns the alerts that apply to the stack.
      *
-     * @param services through which Prometheus reads it
-     * @param isProbed whether its certificate is read
+     * @param services the Services that Prometheus scrapes
+     * @param isProbed whether the stack has a certificate probe
      */
     List<Alert> alerts(Set<String> services, boolean isProbed) {
         StringBuilder missing = new StringBuilder(isProbed ? "probe_success{$own} == 0\nor " : "");
         for (String service : services) {
-            // A pod without an address is no target.
+            // A pod without an IP address is not a scrape target.
             missing.append("absent(up{namespace=\"" + namespace + "\",service=\"" + service + "\"})\nor ");
         }
         missing.append(services.isEmpty() ? "" : "up{$own} == 0\nor ");
@@ -80,7 +80,7 @@ final class KubernetesSignals {
                 5,
                 ready() + " == 0\nand " + wanted + " > 0",
                 "No pod of " + set + " is ready.",
-                "Its clients get no answer."));
+                "The service is unavailable to its clients."));
         alerts.add(Alert.warning(
                         "MembersMissing",
                         5,
@@ -93,8 +93,8 @@ final class KubernetesSignals {
                         "MetricsMissing",
                         15,
                         missing + "absent(" + wanted + ")",
-                        "Prometheus gets no metrics of a pod, or none of kube-state-metrics.",
-                        "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace."));
+                        "Prometheus cannot scrape a pod or kube-state-metrics.",
+                        "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace."));
         if (!claims.isEmpty()) {
             alerts.add(
                     Alert.warning(
@@ -102,8 +102,8 @@ final class KubernetesSignals {
                             30,
                             free() + " < 0.1\nor " + free() + " < 0.4\nand predict_linear(" + volume("available")
                                     + "[6h], 86400) < 0",
-                            "The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day.",
-                            "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps."));
+                            "The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day.",
+                            "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps."));
         }
         if (!budgets.isEmpty()) {
             String labels = "{" + select("poddisruptionbudget", budgets) + "}";
@@ -112,8 +112,8 @@ final class KubernetesSignals {
                             60,
                             "kube_poddisruptionbudget_status_pod_disruptions_allowed" + labels
                                     + " == 0\nand kube_poddisruptionbudget_status_expected_pods" + labels + " > 0",
-                            "The budget {{ $labels.poddisruptionbudget }} lets no pod go.",
-                            "Drains and upgrades of nodes wait until all pods are ready.")
+                            "The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions.",
+                            "Node drains and node upgrades are blocked until all pods are ready.")
                     .exceptInUpdates());
         }
         return alerts;

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The monitoring of one stack: what its system says, and what is the same for all. */
+/** The monitoring of one stack: its system's signals, combined with those that all stacks share. */
 public final class Monitoring {
     private final Plan plan;
     private final Watcher watcher;
@@ -30,7 +30,7 @@ public final class Monitoring {
     private final List<Alert> alerts = new ArrayList<>();
     private final @Nullable CertificateProbe probe;
 
-    /** {@code hasTls} is asked of ports for clients. */
+    /** @param hasTls tests whether a client port uses TLS */
     public Monitoring(Plan plan, Watcher watcher, Signals signals, Predicate<Port> hasTls) {
         this.plan = plan;
         this.watcher = watcher;
@@ -61,19 +61,19 @@ public final class Monitoring {
         alerts.addAll(signals.alerts());
     }
 
-    /** The names of all alerts, also of those that the user leaves out. */
+    /** Returns the names of all alerts, including disabled ones. */
     public List<String> alertNames() {
         return alerts.stream().map(this::name).toList();
     }
 
-    /** Whether one of the alerts is called so, with or without the name of the system. */
+    /** Returns whether an alert has this name, with or without the system's prefix. */
     public boolean hasAlert(String name) {
         return alerts.stream().anyMatch(alert -> isCalled(alert, name));
     }
 
-    /** The plan with all of it. */
+    /** Returns the plan with monitoring added. */
     public Plan plan() {
-        // An option of the system may have asked for a monitor too.
+        // A system-specific option may already have added a monitor.
         Set<String> scrapers = new TreeSet<>(watcher.namespaces());
         Map<String, String> labels = new TreeMap<>(watcher.labels());
         boolean hasOperator = watcher.hasOperator();
@@ -140,7 +140,7 @@ public final class Monitoring {
                         "summary",
                         id() + ": " + alert.means(),
                         "description",
-                        alert.next() + " To look: statefulstack doctor -n " + namespace + " --ask-servers"));
+                        alert.next() + " To diagnose: statefulstack doctor -n " + namespace + " --ask-servers"));
     }
 
     private String id() {

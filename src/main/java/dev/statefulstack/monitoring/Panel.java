@@ -1,13 +1,13 @@
 package dev.statefulstack.monitoring;
 
 /**
- * A graph of a dashboard.
+ * A graph on a Grafana dashboard.
  *
- * @param legend of each line, such as <code>{{pod}}</code>
- * @param query of Prometheus, with {@link Signals#OWN} among the labels
+ * @param legend the legend format of each series, such as <code>{{pod}}</code>
+ * @param query PromQL, with {@link Signals#OWN} among the label matchers
  */
 public record Panel(String title, Unit unit, String legend, String query) {
-    /** With Grafana's word for each. */
+    /** A unit, with its Grafana ID. */
     public enum Unit {
         NUMBER("short"),
         PER_SECOND("ops"),
@@ -24,17 +24,17 @@ public record Panel(String title, Unit unit, String legend, String query) {
         }
     }
 
-    /** A line for each value of the label. */
+    /** Creates a panel with one series per value of the label. */
     public static Panel by(String label, String title, Unit unit, String query) {
         return new Panel(title, unit, "{{" + label + "}}", "sum by (" + label + ") (" + query + ")");
     }
 
-    /** A line for each pod. */
+    /** Creates a panel with one series per pod. */
     public static Panel ofPods(String title, Unit unit, String query) {
         return by("pod", title, unit, query);
     }
 
-    /** How fast a counter grows. */
+    /** Returns the PromQL for a counter's per-second rate. */
     public static String rate(String counter) {
         return "rate(" + counter + "[$__rate_interval])";
     }

@@ -4,11 +4,11 @@ import dev.statefulstack.plan.Exporter;
 import java.util.List;
 
 /**
- * What only a system knows about watching it. Ready members, disks, budgets and certificates are the same for all.
+ * The system-specific part of monitoring. Alerts on readiness, disks, PodDisruptionBudgets and certificates are shared by all systems.
  *
- * @param title of the system; the names of its alerts begin with it
- * @param ports of members, by name, that have metrics although their role is another
- * @param beforeTls what a client says before its handshake, as {@code query_response} of the blackbox exporter; empty for nothing
+ * @param title the system's display name, which is also the prefix of its alert names
+ * @param ports the names of member ports that serve metrics but have another role
+ * @param beforeTls the STARTTLS exchange, as the blackbox exporter's {@code query_response}; empty for none
  */
 public record Signals(
         String title,
@@ -17,13 +17,13 @@ public record Signals(
         List<Exporter> exporters,
         List<String> ports,
         String beforeTls) {
-    /** In a query, the labels that select the metrics of this stack. */
+    /** The placeholder in a query for the label matchers that select this stack's metrics. */
     public static final String OWN = "$own";
 
-    /** Of servers that nothing is known about. */
+    /** For stacks without system-specific signals. */
     public static final Signals NONE = new Signals("Stack", List.of(), List.of());
 
-    /** Of servers whose ports for metrics are in the plan. */
+    /** For a system whose plan already has metrics ports. */
     public Signals(String title, List<Alert> alerts, List<Panel> panels) {
         this(title, alerts, panels, List.of(), List.of(), "");
     }

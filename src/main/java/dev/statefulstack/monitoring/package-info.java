@@ -1,4 +1,4 @@
-/** Adds alerts, a dashboard and what Prometheus reads to a plan. A system says only what is its own, in {@link dev.statefulstack.monitoring.Signals}. */
+/** Adds scrape targets, alerts and a dashboard to a plan. Each system supplies its {@link dev.statefulstack.monitoring.Signals}. */
 @NullMarked
 package dev.statefulstack.monitoring;
 

@@ -3,14 +3,14 @@ package dev.statefulstack.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A release that Helm made of one of Bitnami's charts, and whose volumes a stack goes on with.
+ * A Helm release of a Bitnami chart. A stack that takes it over reuses its volumes and data.
  *
  * <pre>
  * {@code StatefulStack.kafka("kafka").takesOver(BitnamiRelease.named("kafka"))
  * }</pre>
  */
 public final class BitnamiRelease {
-    /** The user and the group of all images of Bitnami, to whom the files on the volumes belong. */
+    /** The user and group ID of all Bitnami images, which owns the files on the volumes. */
     public static final long USER = 1001;
 
     private final @Nullable String name;
@@ -20,26 +20,26 @@ public final class BitnamiRelease {
     }
 
     /**
-     * The release with this name.
+     * Refers to the release with this name.
      *
-     * @param name as {@code helm list} shows it
+     * @param name the release name, as {@code helm list} shows it
      */
     public static BitnamiRelease named(String name) {
         return new BitnamiRelease(name);
     }
 
-    /** What the label {@code app.kubernetes.io/instance} says on all that belongs to the release. */
+    /** Returns the release name, which is the value of the label {@code app.kubernetes.io/instance} on its objects. */
     public String name() {
         return name == null ? "" : name;
     }
 
-    /** How the chart calls its objects, unless its values say another name. Source: bitnami/common, common.names.fullname. */
+    /** Returns the default name of the objects that this chart creates. Source: bitnami/common, common.names.fullname. */
     public String fullName(String chart) {
         String full = name().contains(chart) ? name() : name() + "-" + chart;
         return full.substring(0, Math.min(full.length(), Names.LABEL));
     }
 
-    /** As it was typed. */
+    /** Returns the Java expression that creates this value. */
     @Override
     public String toString() {
         return "BitnamiRelease.named(" + (name == null ? "null" : '"' + name + '"') + ")";

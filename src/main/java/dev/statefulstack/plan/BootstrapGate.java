@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /**
  * Keeps members with empty volumes from forming a new cluster while a member has data. The script {@code templates/gate/gate.sh} runs
- * before the server, and a system only describes itself here.
+ * before the server; this record holds its system-specific parts.
  *
  * <ul>
  *   <li>A member with data starts at once.
@@ -40,10 +40,10 @@ public record BootstrapGate(String hasData, String serverPort, String hasJoined,
 
     private static final String DIRECTORY = "/etc/statefulstack/gate";
 
-    /** The words in front of the server's command. */
+    /** The prefix of the server's command. */
     public static final List<String> COMMAND = List.of("bash", DIRECTORY + "/gate.sh");
 
-    /** A pod in back-off answers nobody. The kubelet resets the back-off of a container that has run for ten minutes. */
+    /** A pod in back-off cannot answer its peers. The kubelet resets the back-off of a container that has run for ten minutes. */
     private static final int STARTUP_SECONDS = 1800;
 
     private static final int STARTUP_PERIOD = 5;

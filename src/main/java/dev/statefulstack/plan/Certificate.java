@@ -7,27 +7,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certificate with its key that members read from a Secret of type {@code kubernetes.io/tls}.
+ * A TLS certificate and its private key, which members read from a Secret of type {@code kubernetes.io/tls}.
  *
- * @param names those that it is for: of DNS, and addresses
- * @param needs what not all servers ask of it
- * @param issuer of cert-manager, which fills the Secret: what becomes one Certificate there. Null where the user does.
+ * @param names the subject alternative names: DNS names and IP addresses
+ * @param needs the server's additional requirements
+ * @param issuer the issuer of the generated cert-manager Certificate; null if the user creates the Secret
  */
 public record Certificate(
         String secret,
         List<String> names,
         Set<Need> needs,
         @Nullable Issuer issuer) implements SecretKeys {
-    /** The key with the certificate of the issuer, as cert-manager calls it. */
+    /** The Secret key of the CA certificate, as cert-manager names it. */
     static final String CA = "ca.crt";
 
-    /** What a server asks of its certificate. */
+    /** A server's requirement for its certificate. */
     public enum Need {
-        /** The key is in the format PKCS#8: the server reads no other. */
+        /** The private key must be in PKCS#8 format. */
         PKCS8,
-        /** Members show it when they connect to each other, so its extended key usages name clients too. */
+        /** Members authenticate to each other with it (mTLS), so it needs the client auth extended key usage. */
         CLIENT,
-        /** The Secret also holds the certificate of the issuer, to check others against. */
+        /** The Secret must also contain the CA certificate, to verify peers. */
         ISSUER
     }
 
@@ -39,12 +39,12 @@ public record Certificate(
     @Override
     public List<Env.SecretKey> secretKeys() {
         List<Env.SecretKey> keys = new ArrayList<>();
-        String use = needs.contains(Need.CLIENT) ? "a certificate for servers and clients" : "a certificate";
+        String use = needs.contains(Need.CLIENT) ? "a certificate for server and client authentication" : "a certificate";
         keys.add(new Env.SecretKey(secret, "tls.crt", use + " with the names " + String.join(", ", names)));
         keys.add(new Env.SecretKey(
-                secret, "tls.key", "its key" + (needs.contains(Need.PKCS8) ? " in PKCS#8: BEGIN PRIVATE KEY" : "")));
+                secret, "tls.key", "its private key" + (needs.contains(Need.PKCS8) ? " in PKCS#8: BEGIN PRIVATE KEY" : "")));
         if (needs.contains(Need.ISSUER)) {
-            keys.add(new Env.SecretKey(secret, CA, "the certificate of the issuer"));
+            keys.add(new Env.SecretKey(secret, CA, "the CA certificate"));
         }
         return keys;
     }

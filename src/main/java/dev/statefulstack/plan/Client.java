@@ -4,9 +4,9 @@ import java.util.Collections;
 import java.util.Map;
 
 /**
- * Who may connect to the ports for clients.
+ * Pods that may connect to the client ports.
  *
- * @param labels those that the pods must have; empty for all pods of the namespace
+ * @param labels the labels that the pods must have; empty for all pods of the namespace
  */
 public record Client(String namespace, Map<String, String> labels) {
     /** All pods of the namespace. */

@@ -8,14 +8,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients need at a port besides its address, as far as the options of the stack say it.
+ * The connection details of a port besides its address, derived from the stack's options.
  *
- * @param protocol the word by which clients choose it, such as {@code SASL_SSL} or {@code https}; null where there is none
- * @param encrypted whether it is TLS
- * @param ca the certificates that the server's is checked with; null where no option names their Secret
- * @param users those whose passwords are in Secrets, by name; null where nobody logs in
- * @param options what to call on the stack for TLS and users; null where it has no option for them
- * @param sql null where it is no SQL server
+ * @param protocol the protocol name in client configuration, such as {@code SASL_SSL} or {@code https}; null if not applicable
+ * @param encrypted whether the port uses TLS
+ * @param ca the CA certificate that verifies the server; null if no option names its Secret
+ * @param users the users whose passwords are in Secrets, by name; null if the port has no authentication
+ * @param options advice on which options enable TLS and authentication; null if the stack has none
+ * @param sql null unless this is an SQL server
  */
 public record ClientNeeds(
         @Nullable String protocol,
@@ -24,13 +24,13 @@ public record ClientNeeds(
         @Nullable Map<String, User> users,
         @Nullable String options,
         @Nullable SqlAddresses sql) {
-    /** Nothing, or nothing that the stack knows of. */
+    /** No known requirements. */
     public static final ClientNeeds UNKNOWN = new ClientNeeds(null, false, null, null, null);
 
     /**
-     * Somebody who can log in.
+     * A user's credentials.
      *
-     * @param mechanism the word by which clients choose how; null where there is one way only
+     * @param mechanism the authentication mechanism's name in client configuration; null if there is only one
      */
     public record User(@Nullable String mechanism, Env.SecretKey password) {}
 
@@ -39,16 +39,16 @@ public record ClientNeeds(
     }
 
     /**
-     * Those of a port whose certificate is in a Secret.
+     * Creates the details of a port with optional TLS.
      *
-     * @param tls the Secret; null without TLS
+     * @param tls the name of the TLS Secret; null without TLS
      */
     public static ClientNeeds of(
             String protocol, @Nullable String tls, @Nullable Map<String, User> users, @Nullable String options) {
         return new ClientNeeds(protocol, tls != null, Env.SecretKey.of(tls, Certificate.CA), users, options);
     }
 
-    /** Of a server that speaks no SQL. */
+    /** For a server that is not an SQL server. */
     public ClientNeeds(
             @Nullable String protocol,
             boolean encrypted,
@@ -58,17 +58,17 @@ public record ClientNeeds(
         this(protocol, encrypted, ca, users, options, null);
     }
 
-    /** The same of an SQL server. */
+    /** Returns a copy with SQL addresses. */
     public ClientNeeds with(SqlAddresses addresses) {
         return new ClientNeeds(protocol, encrypted, ca, users, options, addresses);
     }
 
-    /** The only user of a system, or none that is known where the password is null. */
+    /** Returns the users of a system with a single user; empty if the password is null. */
     public static Map<String, User> only(String user, Env.@Nullable SecretKey password) {
         return password == null ? Collections.emptyMap() : Collections.singletonMap(user, new User(null, password));
     }
 
-    /** In words; empty where the address is enough. */
+    /** Describes the requirements for a message; empty if clients need only the address. */
     public String text() {
         if (!encrypted) {
             return users == null ? "" : "a password" + named();
@@ -76,7 +76,7 @@ public record ClientNeeds(
         return (users == null ? "TLS" : "TLS and a password") + named();
     }
 
-    /** The names of the Secrets that clients need something of. */
+    /** Returns the names of the Secrets that clients must read. */
     public Set<String> secrets() {
         Set<String> secrets = new TreeSet<>();
         if (ca != null) {
@@ -92,13 +92,13 @@ public record ClientNeeds(
         return isUsual() ? "" : " (" + protocol + ")";
     }
 
-    /** Whether clients speak the protocol without being told. */
+    /** Returns whether clients use this protocol by default. */
     private boolean isUsual() {
         boolean hasMechanisms = users != null && users.values().stream().anyMatch(user -> user.mechanism != null);
         return protocol == null || (!encrypted && !hasMechanisms);
     }
 
-    /** Whether a text says how to connect, by the name of the protocol. */
+    /** Returns whether the text contains the name of a non-default protocol. */
     public boolean isNamedIn(String text) {
         return protocol != null && !isUsual() && text.contains(protocol);
     }

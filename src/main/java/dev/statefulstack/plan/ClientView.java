@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stack as its clients see it: its address, and what they need besides. An environment variable of another stack can
- * take it: the value is then the address.
+ * The connection details of a stack: its address, protocol, CA certificate and credentials. Pass it to another stack's {@code env} to set
+ * a variable to the address.
  *
  * <pre>
  * {@code var kafka = StatefulStack.kafka("kafka").namespace("production").tls("kafka-tls").clientView();
@@ -49,9 +49,9 @@ public final class ClientView implements Env.Source {
     }
 
     /**
-     * Through the first Service for clients, at its first port; null where clients cannot reach the plan.
+     * Returns the view of the first port of the first client Service, or null if the plan has none.
      *
-     * @param needs of each port
+     * @param needs returns the connection details of a port
      */
     public static @Nullable ClientView of(Plan plan, Function<Port, ClientNeeds> needs) {
         ServicePlan access = access(plan);
@@ -89,9 +89,9 @@ public final class ClientView implements Env.Source {
     }
 
     /**
-     * The same stack at another of its ports for clients.
+     * Returns the connection details of another client port of the same stack.
      *
-     * @throws IllegalArgumentException if there is none of that name
+     * @throws IllegalArgumentException if the stack has no client port with this name
      */
     public ClientView at(String portName) {
         StringJoiner names = new StringJoiner(", ");
@@ -101,36 +101,36 @@ public final class ClientView implements Env.Source {
             }
             names.add(other.name());
         }
-        throw new IllegalArgumentException(host + " has no port '" + portName + "' for clients; there are " + names);
+        throw new IllegalArgumentException(host + " has no client port '" + portName + "'; its client ports are " + names);
     }
 
-    /** The one address that stands for all members: {@code kafka.production.svc.cluster.local:9092}. */
+    /** Returns the host and port that clients connect to, such as {@code kafka.production.svc.cluster.local:9092}. */
     public String address() {
         return needs.sql() == null ? host + ":" + port.number() : needs.sql().hosts();
     }
 
     /**
-     * The JDBC URL of a database of PostgreSQL, without user and password. Add parameters with an ampersand.
+     * Returns the JDBC URL of a PostgreSQL database, without credentials. Append further parameters with an ampersand.
      *
-     * @throws IllegalStateException if the stack is another system
+     * @throws IllegalStateException if the stack is not PostgreSQL
      */
     public String jdbcUrl(String database) {
         return "jdbc:" + url(database, sql().jdbc());
     }
 
     /**
-     * The same for {@code psql} and all drivers that are built on libpq.
+     * Returns the connection URI of a PostgreSQL database for {@code psql} and libpq-based drivers, without credentials.
      *
-     * @throws IllegalStateException if the stack is another system
+     * @throws IllegalStateException if the stack is not PostgreSQL
      */
     public String libpqUrl(String database) {
         return url(database, sql().libpq());
     }
 
     /**
-     * The same PostgreSQL for clients that only read, and can do with data that is a moment old.
+     * Returns the connection details of PostgreSQL's read replicas, for read-only clients that tolerate replication lag.
      *
-     * @throws IllegalStateException if the stack is another system
+     * @throws IllegalStateException if the stack is not PostgreSQL
      */
     public ClientView forReads() {
         SqlAddresses reads = sql().reads();
@@ -139,7 +139,7 @@ public final class ClientView implements Env.Source {
 
     private String url(String database, String parameters) {
         if (database == null || database.isEmpty()) {
-            throw new IllegalArgumentException("a URL of " + this + " needs the name of a database");
+            throw new IllegalArgumentException("a URL for " + this + " needs a database name");
         }
         StringBuilder path = new StringBuilder();
         for (byte each : database.getBytes(StandardCharsets.UTF_8)) {
@@ -154,14 +154,14 @@ public final class ClientView implements Env.Source {
 
     private SqlAddresses sql() {
         if (needs.sql() == null) {
-            throw new IllegalStateException(this + " is no SQL server; call .address() or .members()");
+            throw new IllegalStateException(this + " is not an SQL server; call .address() or .members()");
         }
         return needs.sql();
     }
 
     /**
-     * The address of each member, for clients that want to know several of them; empty where members have no names:
-     * {@code kafka-0.kafka-headless.production.svc.cluster.local:9092}.
+     * Returns the address of each pod, such as {@code kafka-0.kafka-headless.production.svc.cluster.local:9092}, for clients that take a
+     * list of servers. The list is empty for a Deployment.
      */
     public List<String> members() {
         List<String> addresses = new ArrayList<>(hosts.size());
@@ -172,23 +172,23 @@ public final class ClientView implements Env.Source {
     }
 
     /**
-     * The protocol, by the word that clients have for it: {@code PLAINTEXT}, {@code SSL}, {@code SASL_PLAINTEXT} or
-     * {@code SASL_SSL} for Kafka, {@code https} for Elasticsearch, {@code amqps} for RabbitMQ.
+     * Returns the protocol name for client configuration: {@code PLAINTEXT}, {@code SSL}, {@code SASL_PLAINTEXT} or {@code SASL_SSL} for
+     * Kafka, or a URL scheme such as {@code https} for Elasticsearch and {@code amqps} for RabbitMQ.
      *
-     * @throws IllegalStateException if clients have no word for it, or the stack does not know it
+     * @throws IllegalStateException if the system's clients have no protocol setting, or the protocol is unknown
      */
     public String protocol() {
         if (needs.protocol() == null) {
-            throw new IllegalStateException("clients of " + this + " are told no protocol; leave it out");
+            throw new IllegalStateException("clients of " + this + " have no protocol setting; remove the call");
         }
         return needs.protocol();
     }
 
     /**
-     * The certificates that clients check the server's with: the key {@code ca.crt} of the server's Secret, for a variable
-     * or a file. Where the issuer is a public one, the Secret has no such key, and clients need none.
+     * Returns the CA certificate that clients verify the server with, for {@code env} or {@code secretFile}: the key {@code ca.crt} of the
+     * server's TLS Secret. With a public CA, the Secret has no such key and clients do not need it.
      *
-     * @throws IllegalStateException if no Secret has them, because the port is not encrypted for instance
+     * @throws IllegalStateException if the stack has no CA Secret, for example because the port does not use TLS
      */
     public Env.SecretKey ca() {
         if (needs.ca() == null) {
@@ -199,24 +199,24 @@ public final class ClientView implements Env.Source {
     }
 
     /**
-     * The password of a user: a key of the Secret that the stack names, for a variable or a file.
+     * Returns a reference to the Secret key with a user's password, for {@code env} or {@code secretFile}.
      *
-     * @param user such as {@code elastic} of Elasticsearch, or {@code default} of Valkey
-     * @throws IllegalArgumentException if there is none of that name
+     * @param user the user name, such as {@code elastic} for Elasticsearch or {@code default} for Valkey
+     * @throws IllegalArgumentException if the stack has no such user
      */
     public Env.SecretKey password(String user) {
         return ofOther(find(user).password());
     }
 
     /**
-     * How a user logs in to Kafka: {@code SCRAM-SHA-512} or {@code PLAIN}.
+     * Returns a Kafka user's SASL mechanism: {@code SCRAM-SHA-512} or {@code PLAIN}.
      *
-     * @throws IllegalArgumentException if there is no user of that name, or only one way
+     * @throws IllegalArgumentException if the stack has no such user, or the system's clients have no mechanism setting
      */
     public String mechanism(String user) {
         String mechanism = find(user).mechanism();
         if (mechanism == null) {
-            throw new IllegalArgumentException("clients of " + this + " are told no mechanism; leave it out");
+            throw new IllegalArgumentException("clients of " + this + " have no mechanism setting; remove the call");
         }
         return mechanism;
     }
@@ -226,44 +226,44 @@ public final class ClientView implements Env.Source {
         ClientNeeds.User found = users == null || user == null ? null : users.get(user);
         if (found == null) {
             String known = users == null
-                    ? "nobody logs in there"
-                    : users.isEmpty() ? "the stack knows no passwords" : "it has " + String.join(", ", users.keySet());
+                    ? "it has no authentication"
+                    : users.isEmpty() ? "the stack references no passwords" : "it has " + String.join(", ", users.keySet());
             throw new IllegalArgumentException(this + " has no user '" + user + "'; " + known
                     + (users == null || users.isEmpty()
                             ? options()
-                            : ". Name that one, or add the user to that stack"));
+                            : ". Use an existing user, or add this user to that stack"));
         }
         return found;
     }
 
     private String options() {
         return needs.options() == null
-                ? ". That stack has no option for it: name a Secret of your own with .envFromSecret(name, secret, key)"
+                ? ". That stack has no option for it: reference your own Secret with .envFromSecret(name, secret, key)"
                 : ". On that stack, " + needs.options();
     }
 
-    /** A pod of another namespace cannot read it, which is found where it is used. */
+    /** Records the Secret's namespace, so that a use from another namespace can be reported. */
     private Env.SecretKey ofOther(Env.SecretKey key) {
         return key.in(namespace);
     }
 
-    /** What clients need besides the address. */
+    /** Returns the connection details besides the address. */
     public ClientNeeds needs() {
         return needs;
     }
 
-    /** What all names of the stack's cluster end in. */
+    /** Returns the DNS domain of the stack's Kubernetes cluster, such as {@code cluster.local}. */
     public String clusterDomain() {
         String service = ".svc.";
         return host.substring(host.indexOf(service) + service.length());
     }
 
-    /** Where the stack and its Secrets are. */
+    /** Returns the namespace of the stack and its Secrets. */
     public String namespace() {
         return namespace;
     }
 
-    /** The address. */
+    /** Returns {@link #address()}. */
     @Override
     public String toString() {
         return address();

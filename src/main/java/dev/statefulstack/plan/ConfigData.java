@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Texts by key that pods read as files or variables: what becomes one ConfigMap. Its name gets a hash of the content, unless
- * it changes in place.
+ * The content of one ConfigMap. Its name gets a content hash, unless it changes in place.
  *
- * @param labels by which others find it, besides those of the stack
+ * @param labels labels in addition to the stack's, for tools that discover the ConfigMap
  * @param changesInPlace see {@link #inPlace()}
  * @param rolling see {@link #rollingFor}
  */
@@ -19,7 +18,7 @@ public record ConfigData(
         Map<String, String> labels,
         boolean changesInPlace,
         Map<String, String> rolling) {
-    /** One that pods find by its name. */
+    /** Without additional labels. */
     public ConfigData(String name, Map<String, String> data) {
         this(name, data, Collections.emptyMap());
     }
@@ -33,21 +32,21 @@ public record ConfigData(
         rolling = Collections.unmodifiableMap(new TreeMap<>(rolling));
     }
 
-    /** The same ConfigMap with a fixed name, for content that must change without a restart, such as a member list. */
+    /** Returns a copy with a fixed name, for content that must change without a restart, such as a member list. */
     public ConfigData inPlace() {
         return new ConfigData(name, data, labels, true, rolling);
     }
 
     /**
-     * The same ConfigMap, of which a part changes in place.
+     * Returns a copy whose content partly changes in place.
      *
-     * @param rolling the data without that part: only its change gives the ConfigMap a new name, and replaces the pods
+     * @param rolling the data without that part. Only a change to this data renames the ConfigMap and restarts the pods
      */
     public ConfigData rollingFor(Map<String, String> rolling) {
         return new ConfigData(name, data, labels, changesInPlace, rolling);
     }
 
-    /** The same for the same texts, and another for others: SHA-256 in hexadecimal. */
+    /** Returns the SHA-256 of the data, in hexadecimal. */
     public String checksum() {
         StringBuilder all = new StringBuilder();
         for (Map.Entry<String, String> entry : data.entrySet()) {

@@ -4,17 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process that a member runs.
+ * A container of a member or a task.
  *
- * @param command what it runs, with the image's own program where it is {@link Command#OF_IMAGE}
+ * @param command {@link Command#OF_IMAGE} for the image's entrypoint and arguments
  */
 public record Container(
         String name, String image, Command command, List<Env> env, Resources resources, Security security) {
     /**
-     * What is run in place of the image's own.
+     * The container's {@code command} and {@code args}.
      *
      * @param program empty for the image's entrypoint
-     * @param arguments empty for the image's own
+     * @param arguments empty for the image's arguments
      */
     public record Command(List<String> program, List<String> arguments) {
         public static final Command OF_IMAGE = new Command(List.of(), List.of());
@@ -26,9 +26,9 @@ public record Container(
     }
 
     /**
-     * A command that ends.
+     * A command that runs to completion, in an init container or a Job.
      *
-     * @param image null for the member's own
+     * @param image null for the member's image
      */
     public record Step(String name, @Nullable String image, List<String> command) {
         public Step {
@@ -37,11 +37,11 @@ public record Container(
     }
 
     /**
-     * As whom it runs.
+     * The container's security context.
      *
-     * @param user numeric id of user and group; images that name their user in words are refused where pods may not
-     *     run as root. Null where the image is not known, for the image's own
-     * @param readOnly whether the file system is read-only beside volumes and scratch space
+     * @param user the numeric user and group ID, because {@code runAsNonRoot} rejects an image with a non-numeric user. Null for the
+     *     image's user
+     * @param readOnly whether the root file system is read-only
      */
     public record Security(@Nullable Long user, boolean readOnly) {}
 
@@ -54,7 +54,7 @@ public record Container(
         return new Container(name, image, command, changed, resources, security);
     }
 
-    /** The step with what this container has: variables, resources and user. */
+    /** Returns a container that runs the step with this container's environment variables, resources and user. */
     public Container running(Step step) {
         return new Container(
                 step.name(),

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The names that a cluster's DNS answers. The only class that builds them.
+ * Builds in-cluster DNS names. No other class does.
  *
- * <p>Full names are used everywhere: they have five dots, so resolvers try them as they are, they work from every
- * namespace, and certificates can carry them. Source: Kubernetes DNS specification; kubelet {@code ndots:5}.
+ * <p>Manifests always use fully qualified names. They have five dots, so resolvers skip the search list; they work from every
+ * namespace; and certificates can contain them. Source: Kubernetes DNS specification; kubelet {@code ndots:5}.
  */
 public record Dns(TargetCluster site) {
     /** {@code kafka.production.svc.cluster.local}. */
@@ -16,7 +16,7 @@ public record Dns(TargetCluster site) {
         return shortService(service) + "." + site.clusterDomain();
     }
 
-    /** The same without the cluster's domain, as certificates list it beside the full name: {@code kafka.production.svc}. */
+    /** {@code kafka.production.svc}: certificates list this name in addition to the full one. */
     public String shortService(String service) {
         return service + "." + site.namespace() + ".svc";
     }
@@ -26,16 +26,16 @@ public record Dns(TargetCluster site) {
         return shortMember(member, service(headless));
     }
 
-    /** The same, as pods of the same namespace may shorten it: {@code kafka-0.kafka-headless}. */
+    /** {@code kafka-0.kafka-headless}, which resolves only in the same namespace. */
     public String shortMember(String member, String headless) {
         return member + "." + headless;
     }
 
     /**
-     * The names that certificates of members need: a wildcard stands for one label, which is what a pod's name is.
+     * Returns the names that the members' certificate needs. A wildcard matches one DNS label, here the pod name.
      *
-     * @param headless the Services of the members
-     * @param services those for clients
+     * @param headless the headless Services
+     * @param services the client Services
      */
     public List<String> certificateNames(List<String> headless, String... services) {
         List<String> names = new ArrayList<>();

@@ -3,21 +3,26 @@ package dev.statefulstack.plan;
 import java.util.List;
 
 /**
- * One name that a cluster's DNS answers while all members run.
+ * A DNS record that exists in the Kubernetes cluster while all pods of a stack run.
  *
- * @param answers for {@link Type#A} whose address it is, a pod's or (for the client Service) the Service's; for
- *     {@link Type#SRV} priority, weight, port and target. The order of answers is not defined by DNS.
+ * @param name the DNS name
+ * @param type the record type
+ * @param scope where the name resolves
+ * @param answers for {@link Type#A}, the pods or the Service whose addresses are returned; for {@link Type#SRV}, the priority, weight,
+ *     port and target. DNS does not guarantee their order
  */
 public record DnsRecord(String name, Type type, Scope scope, List<String> answers) {
+    /** The DNS record type. */
     public enum Type {
         A,
         SRV
     }
 
-    /** Who can use the name. */
+    /** Where a name resolves. */
     public enum Scope {
+        /** In all namespaces. */
         CLUSTER,
-        /** Pods of the same namespace, through their search list. */
+        /** Only in the stack's namespace, through the pod's DNS search list. */
         NAMESPACE
     }
 

@@ -3,9 +3,9 @@ package dev.statefulstack.plan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The DNS records of a plan, in the order of its accesses, members and ports. */
+/** Computes the DNS records of a plan, ordered by Service, member and port. */
 public final class DnsRecords {
-    /** What CoreDNS calls an endpoint without a host name. */
+    /** CoreDNS names an endpoint without a host name after its IP address. */
     private static final String DASHED_ADDRESS = "<dashed-address>";
 
     private final Plan plan;
@@ -54,9 +54,9 @@ public final class DnsRecords {
         }
     }
 
-    /** Pods without an identity have no names of their own; an endpoint is called by its address. */
+    /** The pods of a Deployment have no host names, so each endpoint is named after its IP address. */
     private void addBackends(ServicePlan access, int pods) {
-        serviceNames(access, List.of(pods + " pods that are ready"));
+        serviceNames(access, List.of(pods + (pods == 1 ? " ready pod" : " ready pods")));
         List<String> targets = new ArrayList<>();
         for (int i = 0; i < pods; i++) {
             targets.add(dns.member(DASHED_ADDRESS, access.name()));

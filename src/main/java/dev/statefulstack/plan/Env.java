@@ -4,35 +4,40 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An environment variable of a member. */
+/** An environment variable of a container. */
 public record Env(String name, Source source) {
-    /** The variable that every member finds its own name in; later variables may refer to it. */
+    /** The variable that holds the pod's name. Later variables can reference it. */
     public static final String OWN_NAME = "POD_NAME";
 
-    /** Where the value comes from. What is about members or another stack becomes text before it reaches a pod. */
+    /** The source of a variable's value. {@link Peers} and {@link ClientView} are resolved to strings in the manifest. */
     public sealed interface Source permits Text, Self, SecretKey, ConfigKey, Peers, ClientView {}
 
-    /** The text itself; <code>$(NAME)</code> refers to a variable that stands earlier in the list. */
+    /** A literal value. <code>$(NAME)</code> references a variable that is defined earlier. */
     public record Text(String text) implements Source {
         public Text {
             Objects.requireNonNull(text, "text");
         }
     }
 
-    /** Something that the member learns about itself when it starts. */
+    /** A property of the pod, resolved when it starts. */
     public enum Self implements Source {
+        /** The pod's name, such as {@code kafka-0}. */
         NAME,
+        /** The pod's ordinal in its StatefulSet. */
         ORDINAL,
+        /** The pod's IP address. */
         ADDRESS,
-        /** The zone of its node. Source: kubernetes/enhancements KEP-4742. */
+        /** The zone of the pod's Kubernetes node. Requires Kubernetes 1.35 (KEP-4742). */
         ZONE
     }
 
     /**
-     * A key of an existing Secret: the value is never written here.
+     * A reference to a key of an existing Secret. The value never appears in a manifest.
      *
-     * @param holds what the value is, in a few words for those who create the Secret; null where only users know
-     * @param namespace where another stack has it; null for that of the pod
+     * @param secret the Secret's name
+     * @param key the key in the Secret
+     * @param holds a short description of the value, for the list of requirements; null if unknown
+     * @param namespace the Secret's namespace if it belongs to another stack; null for the pod's namespace
      */
     public record SecretKey(
             String secret,
@@ -44,7 +49,7 @@ public record Env(String name, Source source) {
             Objects.requireNonNull(key, "key");
         }
 
-        /** A key of which only its users know what it holds. */
+        /** Creates a reference without a description. */
         public SecretKey(String secret, String key) {
             this(secret, key, null);
         }
@@ -53,17 +58,17 @@ public record Env(String name, Source source) {
             this(secret, key, holds, null);
         }
 
-        /** Null where secret or key is. */
+        /** Creates a reference with a description. Returns null if the Secret or the key is null. */
         public static @Nullable SecretKey of(@Nullable String secret, @Nullable String key, @Nullable String holds) {
             return secret == null || key == null ? null : new SecretKey(secret, key, holds);
         }
 
-        /** Null where one of them is. */
+        /** Creates a reference. Returns null if the Secret or the key is null. */
         public static @Nullable SecretKey of(@Nullable String secret, @Nullable String key) {
             return of(secret, key, null);
         }
 
-        /** The same, as another stack sees it. */
+        /** Returns a copy with an explicit namespace, for use by another stack. */
         SecretKey in(String namespace) {
             return new SecretKey(secret, key, holds, namespace);
         }
@@ -73,7 +78,7 @@ public record Env(String name, Source source) {
             return List.of(this);
         }
 
-        /** As findings quote it. */
+        /** Describes the reference for findings. */
         @Override
         public String toString() {
             return "key " + key + " of Secret " + secret;
@@ -83,7 +88,7 @@ public record Env(String name, Source source) {
     /**
      * A key of a ConfigMap.
      *
-     * @param optional whether the variable is simply absent where the key is
+     * @param optional whether a missing key leaves the variable unset instead of blocking the pod
      */
     public record ConfigKey(String configMap, String key, boolean optional) implements Source {
         public ConfigKey {
@@ -96,7 +101,7 @@ public record Env(String name, Source source) {
         return new Env(name, new Text(text));
     }
 
-    /** Every member's own name, as {@link #OWN_NAME}. */
+    /** Returns the variable {@link #OWN_NAME}. */
     public static Env ownName() {
         return new Env(OWN_NAME, Self.NAME);
     }

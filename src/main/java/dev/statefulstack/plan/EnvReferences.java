@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds what Kubernetes takes for references to environment variables: everything from <code>$(</code> to the first
- * <code>)</code>, whatever stands between; <code>$$</code> is a dollar. Source: kubernetes
+ * Finds the references that Kubernetes expands: everything from <code>$(</code> to the next
+ * <code>)</code>. <code>$$</code> is an escaped dollar sign. Source: kubernetes
  * third_party/forked/golang/expansion/expand.go.
  */
 public final class EnvReferences {
     private EnvReferences() {}
 
-    /** The names in order, as they are written. */
+    /** Returns the referenced names, in order. */
     public static List<String> in(String text) {
         List<String> names = new ArrayList<>();
         for (int dollar = text.indexOf('$'); dollar >= 0 && dollar + 1 < text.length(); ) {
@@ -40,7 +40,7 @@ public final class EnvReferences {
         return reference.substring(0, end);
     }
 
-    /** Whether the text is written as people write variables, so that it is no command of a shell. */
+    /** Returns whether the text looks like an upper-case variable name rather than a shell command. */
     public static boolean isVariable(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -3,16 +3,16 @@ package dev.statefulstack.plan;
 import java.util.List;
 
 /**
- * A pod that asks the members and tells Prometheus: what becomes a Deployment with a Service and a network policy. It is no sidecar, so
- * it restarts no member, and no member stops being ready with it.
+ * A Prometheus exporter: a Deployment with a Service and a NetworkPolicy. It is not a sidecar, so updating it restarts no member, and its
+ * failure makes no member unready.
  *
- * @param pod what it runs and reaches; as for any task, nothing that selects members counts it
+ * @param pod its container and the ports it connects to. As with any task, member selectors do not match it
  */
 public record Exporter(Task pod, Port port) {
-    /** The user nobody, whom the images of Prometheus' exporters name in words. */
+    /** The ID of {@code nobody}, which the exporter images specify by name. */
     private static final long USER = 65534;
 
-    /** A program with the entrypoint of its image, which is called like its port. */
+    /** Creates an exporter that runs its image's entrypoint. {@code purpose} names both the container and the port. */
     public static Exporter of(
             String purpose,
             int port,
@@ -33,7 +33,7 @@ public record Exporter(Task pod, Port port) {
                 new Port(purpose, port, Port.Role.METRICS, "http"));
     }
 
-    /** Its Service, which has the name of all its objects. */
+    /** Returns the exporter's Service. Its other objects have the same name. */
     public ServicePlan access(String stack) {
         return new ServicePlan(Task.name(stack, pod.purpose()), ServicePlan.Kind.BACKENDS, Role.ALL, List.of(port));
     }

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that differ by ordinal only: what becomes one StatefulSet, or one Deployment where they have no identity.
+ * Members that differ only by ordinal: one StatefulSet, or one Deployment.
  *
  * @param zone the zone that all members must run in, or null
- * @param labels those of the members where they differ from the plan's, or null
- * @param wave how many {@linkplain SyncWave waves} they come after the plan's other objects; 0 for together with them
+ * @param labels the members' labels if they differ from the plan's, or null
+ * @param wave how many {@linkplain SyncWave sync waves} after the plan's other objects the group is applied; 0 for the same wave
  */
 public record Group(
         Kind kind,
@@ -21,9 +21,9 @@ public record Group(
         @Nullable Labels labels,
         int wave) {
     public enum Kind {
-        /** Members have names, numbers and volumes that they keep. */
+        /** A StatefulSet: members have stable names, ordinals and volumes. */
         STATEFUL,
-        /** Members are all alike and come and go. */
+        /** A Deployment: members are interchangeable. */
         STATELESS
     }
 
@@ -31,7 +31,7 @@ public record Group(
         ports = List.copyOf(ports);
     }
 
-    /** Members with an identity, in any zone. */
+    /** Creates a StatefulSet group that is not pinned to a zone. */
     public static Group stateful(
             Identity identity, List<Port> ports, Container container, Storage storage, Lifecycle lifecycle) {
         return new Group(Kind.STATEFUL, identity, ports, container, storage, lifecycle, null, null, 0);
@@ -47,12 +47,12 @@ public record Group(
         return new Group(kind, identity, ports, container, other, lifecycle, zone, labels, wave);
     }
 
-    /** The same group in a plan for another image and other files. */
+    /** Returns a copy with its own labels, for a plan whose other groups have another image and other files. */
     Group withLabels(Labels own) {
         return new Group(kind, identity, ports, container, storage, lifecycle, zone, own, wave);
     }
 
-    /** The same group with members that are all alike, and need neither names nor volumes. */
+    /** Returns a copy that runs as a Deployment. */
     public Group stateless() {
         return new Group(Kind.STATELESS, identity, ports, container, storage, lifecycle, zone, labels, wave);
     }

@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What tells the members of one group apart from each other and from everybody else.
+ * The names, ordinals and IDs of one group's members.
  *
- * @param group name of the group; members are called {@code <group>-<ordinal>}
- * @param role tells the group from the stack's other groups; {@link Role#ALL} when it is the only one
+ * @param group the group's name; members are named {@code <group>-<ordinal>}
+ * @param role distinguishes the group from the stack's other groups; {@link Role#ALL} if it is the only one
  * @param headless the headless Service that gives members their DNS names; groups may share one
- * @param idBase the id of the member with the ordinal 0; that of the others follows
+ * @param idBase the ID of the member with ordinal 0; the other IDs are consecutive
  */
 public record Identity(String group, Role role, String headless, int replicas, int firstOrdinal, int idBase) {
-    /** No stateful system that this project knows runs with more members in one group: more is a typing error. */
+    /** No supported system runs more members in one group, so a larger number is probably a typo. */
     public static final int MOST_REPLICAS = 1000;
 
-    /** What stands for the member's own name in environment variables and arguments. */
+    /** Expands to the pod's name in environment variables and arguments. */
     private static final String OWN_NAME = "$(" + Env.OWN_NAME + ")";
 
     /** Members whose ids are their ordinals. */
@@ -33,7 +33,7 @@ public record Identity(String group, Role role, String headless, int replicas, i
         return new Identity(group, other, headless, replicas, firstOrdinal, idBase);
     }
 
-    /** How headless Services are called. */
+    /** Returns the name of a group's headless Service. */
     public static String headless(String name) {
         return name + "-headless";
     }
@@ -47,7 +47,7 @@ public record Identity(String group, Role role, String headless, int replicas, i
         return members;
     }
 
-    /** The member that a text is about when it reads it: Kubernetes puts the name in. Its number is not known. */
+    /** Returns the current member, whose name Kubernetes expands at pod start. Its ID is unknown. */
     public Member self(Dns dns) {
         return new Member("", OWN_NAME, dns.member(OWN_NAME, headless));
     }

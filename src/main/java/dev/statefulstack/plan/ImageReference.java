@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ImageReference(
         String repository, @Nullable String tag, @Nullable String digest) {
-    /** Null where the text cannot be an image's name. */
+    /** Returns null if the text is not a valid image reference. */
     public static @Nullable ImageReference parse(String text) {
         String rest = text;
         String digest = null;
@@ -35,12 +35,12 @@ public record ImageReference(
         return repository.substring(repository.lastIndexOf('/') + 1);
     }
 
-    /** Whether the path goes through the segment, as in {@code docker.io/bitnami/kafka}. */
+    /** Returns whether the repository path contains this segment, such as {@code bitnami} in {@code docker.io/bitnami/kafka}. */
     public boolean hasSegment(String segment) {
         return ("/" + repository + "/").contains("/" + segment + "/");
     }
 
-    /** Bitnami packs the software of others under the same last segment, with contracts of its own. */
+    /** Bitnami images have the same last segment as the official ones, but other variables and paths. */
     public boolean isBitnami() {
         return hasSegment("bitnami") || hasSegment("bitnamilegacy");
     }
@@ -62,7 +62,7 @@ public record ImageReference(
         return !text.isEmpty() && text.length() <= 128 && Names.holdsOnly(text, "._-");
     }
 
-    /** The name of an algorithm and the hash in hexadecimal digits: {@code sha256:} and 64 of them. */
+    /** Matches an algorithm and a hexadecimal hash, such as {@code sha256:} and 64 digits. */
     private static boolean isDigest(String text) {
         int colon = text.indexOf(':');
         String hash = text.substring(colon + 1);
@@ -77,12 +77,12 @@ public record ImageReference(
                 && (!text.startsWith("sha256:") || hash.length() == 64);
     }
 
-    /** What the tag shows; null where it is no version. */
+    /** Returns the version in the tag, or null if it has none. */
     public @Nullable Version version() {
         return Version.parse(bareTag());
     }
 
-    /** The tag without the letters that some makers write before the version; empty where there is none. */
+    /** Returns the tag without a {@code v} or {@code pg} prefix; empty if there is no tag. */
     public String bareTag() {
         return tag == null ? "" : tag.substring(tag.startsWith("v") ? 1 : tag.startsWith("pg") ? 2 : 0);
     }

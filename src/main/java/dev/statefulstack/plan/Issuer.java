@@ -3,7 +3,7 @@ package dev.statefulstack.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An issuer of cert-manager, which signs the certificates of a stack.
+ * A cert-manager Issuer or ClusterIssuer that signs a stack's TLS certificates.
  *
  * <pre>
  * {@code StatefulStack.kafka("kafka").tls("kafka-tls").certificateFrom(Issuer.named("company-ca"))
@@ -18,26 +18,27 @@ public final class Issuer {
         this.name = name;
     }
 
-    /** The {@code Issuer} of this name in the namespace of the stack. */
+    /** Refers to the {@code Issuer} with this name in the stack's namespace. */
     public static Issuer named(String name) {
         return new Issuer(false, name);
     }
 
-    /** The {@code ClusterIssuer} of this name, which all namespaces share. */
+    /** Refers to the {@code ClusterIssuer} with this name. */
     public static Issuer ofCluster(String name) {
         return new Issuer(true, name);
     }
 
-    /** What Kubernetes calls it: {@code Issuer} or {@code ClusterIssuer}. */
+    /** Returns the Kubernetes kind: {@code Issuer} or {@code ClusterIssuer}. */
     public String kind() {
         return ofCluster ? "ClusterIssuer" : "Issuer";
     }
 
+    /** Returns the issuer's name. */
     public String name() {
         return name == null ? "" : name;
     }
 
-    /** As it was typed. */
+    /** Returns the Java expression that creates this value. */
     @Override
     public String toString() {
         return "Issuer." + (ofCluster ? "ofCluster" : "named") + "(" + (name == null ? "null" : '"' + name + '"') + ")";

@@ -3,12 +3,12 @@ package dev.statefulstack.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Kubernetes minor version, for what depends on it.
+ * A Kubernetes minor version, such as 1.28.
  *
  * @param minor the 28 of 1.28
  */
 public record KubernetesVersion(int minor) implements Comparable<KubernetesVersion> {
-    /** The version that manifests are for where nobody says another. */
+    /** The default target version of generated manifests. */
     public static final String DEFAULT = "1.28";
 
     /**
@@ -24,13 +24,13 @@ public record KubernetesVersion(int minor) implements Comparable<KubernetesVersi
     public static final KubernetesVersion POD_INDEX_LABEL = new KubernetesVersion(28);
 
     /**
-     * The first version in which a hook can wait without a program of the image: the {@code sleep} action. Source:
+     * The first version with the {@code sleep} lifecycle action, which needs no program in the image. Source:
      * kubernetes/enhancements KEP-3960, on by default from 1.30.
      */
     public static final KubernetesVersion SLEEP_ACTION = new KubernetesVersion(30);
 
     /**
-     * The first version that takes nearly any name for an environment variable, such as {@code 1A}. Source:
+     * The first version that accepts almost any environment variable name, such as {@code 1A}. Source:
      * kubernetes/enhancements KEP-4369, on by default from 1.32.
      */
     public static final KubernetesVersion ANY_ENV_NAME = new KubernetesVersion(32);
@@ -41,7 +41,7 @@ public record KubernetesVersion(int minor) implements Comparable<KubernetesVersi
      */
     public static final KubernetesVersion ZONE_LABEL = new KubernetesVersion(35);
 
-    /** Reads {@code 1.28}, {@code v1.28} or {@code 1.28.3}; null for anything else. */
+    /** Parses {@code 1.28}, {@code v1.28} or {@code 1.28.3}. Returns null for any other format. */
     public static @Nullable KubernetesVersion parse(String text) {
         String bare = text.startsWith("v") ? text.substring(1) : text;
         if (!bare.startsWith("1.")) {
@@ -52,6 +52,7 @@ public record KubernetesVersion(int minor) implements Comparable<KubernetesVersi
         return Names.isDecimal(minor, 3) ? new KubernetesVersion(Integer.parseInt(minor)) : null;
     }
 
+    /** Returns whether this version is the same as or later than the other. */
     public boolean isAtLeast(KubernetesVersion other) {
         return minor >= other.minor;
     }

@@ -6,14 +6,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the stack's objects are marked with. Keys are the recommended ones of kubernetes.io.
+ * The labels and annotations of a stack's objects. The keys are Kubernetes' recommended labels.
  *
- * @param system what runs, such as {@code kafka}
+ * @param system the system's name, such as {@code kafka}
  * @param stack the stack's name
- * @param release the release of a chart whose pods the stack takes over, or null
- * @param version the system's version, or null when it is not known
- * @param podAnnotations of members
- * @param taskAnnotations of the pods of tasks
+ * @param release the Helm release that the stack takes over, or null
+ * @param version the system's version, or null if it is unknown
+ * @param podAnnotations the annotations of member pods
+ * @param taskAnnotations the annotations of task pods
  */
 public record Labels(
         String system,
@@ -31,13 +31,13 @@ public record Labels(
     public static final String VERSION = "app.kubernetes.io/version";
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
-    /** The value of {@link #MANAGED_BY} on all that stacks make. */
+    /** The value of {@link #MANAGED_BY} on all generated objects. */
     public static final String MANAGER = "statefulstack";
 
-    /** Before the keys of labels that roles bring along. */
+    /** The prefix of statefulstack's label and annotation keys. */
     public static final String OWN = "statefulstack.dev/";
 
-    /** The label of Services through which measurements are collected: other Services have the same pods behind them. */
+    /** Marks the Services that Prometheus scrapes, because other Services select the same pods. */
     public static final String SCRAPE = OWN + "scrape";
 
     /**
@@ -46,16 +46,16 @@ public record Labels(
      */
     public static final String STACK = OWN + "stack";
 
-    /** The label that running members give their own pods, so no template has it. Services may select it. */
+    /** The label that running members set on their own pods, so no pod template has it. Services may select it. */
     public static final String STATE = OWN + "state";
 
-    /** The {@link #STATE} of the one member that takes writes. Its successor takes the label away from it. */
+    /** The {@link #STATE} of the member that accepts writes. A new primary removes it from the old one. */
     public static final String PRIMARY = "primary";
 
-    /** The annotation of a StatefulSet that goes on with the volumes of a release, whose name it has. */
+    /** The annotation of a StatefulSet that reuses the volumes of a Helm release. Its value is the release name. */
     public static final String TAKES_OVER = OWN + "takes-over";
 
-    /** The annotation that ties pods to the texts that they read when they start. */
+    /** The pod annotation that triggers a rolling restart when the configuration changes. */
     public static final String CONFIG_CHECKSUM = "statefulstack.dev/config-checksum";
 
     /** The annotation of a ConfigMap that is named by its content: its name without the hash. */
@@ -79,7 +79,7 @@ public record Labels(
         };
     }
 
-    /** What selectors know the pods by. */
+    /** Returns the value of {@link #INSTANCE}. */
     private String instance() {
         return release == null ? stack : release;
     }
@@ -100,14 +100,14 @@ public record Labels(
         return labels;
     }
 
-    /** What a task's pods carry: no more than they need, as the template of a Job gets a new name with each change. */
+    /** Returns the labels of a task's pods. They are minimal, because each change to a Job's template creates a new Job. */
     public Map<String, String> all(Task task) {
         Map<String, String> labels = new TreeMap<>(extra);
         labels.putAll(selector(task));
         return labels;
     }
 
-    /** The labels of the object that runs members: it alone tells the version, so that an upgrade changes few lines. */
+    /** Returns the labels of a StatefulSet or Deployment. Only it has the version label, so that an upgrade changes few lines. */
     public Map<String, String> ofWorkload(Role role) {
         Map<String, String> labels = all(role);
         if (version != null) {
@@ -130,7 +130,7 @@ public record Labels(
         return new Labels(system, stack, release, version, extra, annotations, more, taskAnnotations);
     }
 
-    /** The same, for members with the image and the files of another plan. */
+    /** Returns a copy with the version and pod annotations of another plan's members. */
     Labels forMembersOf(Labels other) {
         return new Labels(
                 system, stack, release, other.version, extra, annotations, other.podAnnotations, taskAnnotations);
@@ -140,7 +140,7 @@ public record Labels(
         return Collections.unmodifiableMap(new TreeMap<>(map));
     }
 
-    /** What a selector asks of a template of pods: all but the {@link #STATE}. */
+    /** Returns the selector without {@link #STATE}, for matching against a pod template. */
     public static Map<String, String> withoutState(Map<String, String> selector) {
         if (!selector.containsKey(STATE)) {
             return selector;

@@ -4,34 +4,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How members start, show that they serve, and stop.
+ * How members start, are probed, and stop.
  *
- * @param before what runs to its end before a member starts, in this order
- * @param minReady seconds that a member must have been ready before the next one is replaced
+ * @param before the init containers, in order
+ * @param minReady seconds that a member must be ready before the next one is replaced
  */
 public record Lifecycle(Start start, List<Container.Step> before, Probes probes, Stop stop, int minReady) {
     public Lifecycle {
         before = List.copyOf(before);
     }
 
-    /** With nothing that runs before. */
+    /** Without init containers. */
     public Lifecycle(Start start, Probes probes, Stop stop, int minReady) {
         this(start, List.of(), probes, stop, minReady);
     }
 
-    /** In which order members are created. */
+    /** The pod management policy. */
     public enum Start {
-        /** All at once: needed wherever a member becomes ready only with the help of others. */
+        /** All at once. Required if a member needs other members to become ready. */
         PARALLEL,
         /** One after the other, each ready before the next. */
         ORDERED
     }
 
     /**
-     * The checks of a member; null for none.
+     * A member's probes; each is null if absent.
      *
-     * @param startup holds the others back until it has succeeded once
-     * @param readiness whether clients may connect and the next member of a rolling update may go
+     * @param startup delays the other probes until it succeeds
+     * @param readiness decides whether the member gets client traffic, and whether a rolling update continues
      * @param liveness must not depend on other members: losing the quorum would restart the survivors
      */
     public record Probes(
@@ -42,20 +42,20 @@ public record Lifecycle(Start start, List<Container.Step> before, Probes probes,
     }
 
     /**
-     * How a member is asked to stop.
+     * How a member is terminated.
      *
-     * @param grace seconds from the request to stop to the kill
-     * @param hook what runs before the process gets its signal, within the grace; null for nothing
-     * @param unhealthy the grace of a member that failed its checks: others do not need what it would wait for
+     * @param grace the termination grace period in seconds
+     * @param hook the preStop hook, or null
+     * @param unhealthy the grace period after a failed probe. Such a member has nothing to hand over, so it can be shorter
      */
     public record Stop(int grace, @Nullable Hook hook, int unhealthy) {
-        /** With the same grace for all members. */
+        /** With the same grace period after a failed probe. */
         public Stop(int grace, @Nullable Hook hook) {
             this(grace, hook, grace);
         }
     }
 
-    /** What runs before a member gets its signal. */
+    /** A preStop hook. */
     public sealed interface Hook permits Run, Wait {}
 
     /** A command in the member's container. */
@@ -65,6 +65,6 @@ public record Lifecycle(Start start, List<Container.Step> before, Probes probes,
         }
     }
 
-    /** Some seconds in which clients notice that the member is going. */
+    /** A delay in which clients notice that the member is terminating. */
     public record Wait(int seconds) implements Hook {}
 }

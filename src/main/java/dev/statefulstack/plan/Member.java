@@ -1,9 +1,9 @@
 package dev.statefulstack.plan;
 
 /**
- * One member of a group, as the others call it.
+ * One member of a group.
  *
- * @param id its number
- * @param host its full DNS name
+ * @param id its numeric ID
+ * @param host its fully qualified DNS name
  */
 public record Member(String id, String name, String host) {}

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How Prometheus watches the stack.
+ * How Prometheus monitors the stack.
  *
- * @param endpoints what it reads
- * @param scrapers the namespaces from which it reads; empty for all
- * @param labels by which its operator finds the ServiceMonitor and the PrometheusRule; null without an operator
- * @param ruleGroups as a file of rules has them
+ * @param endpoints the scrape endpoints
+ * @param scrapers the namespaces that may scrape; empty for all
+ * @param labels the labels by which the Prometheus Operator selects the ServiceMonitor and the PrometheusRule; null without the Operator
+ * @param ruleGroups the {@code groups} of a Prometheus rule file
  */
 public record Monitor(
         List<Endpoint> endpoints,
@@ -23,19 +23,19 @@ public record Monitor(
         @Nullable Map<String, String> labels,
         List<Object> ruleGroups) {
     /**
-     * A port of every pod behind the Services that have it.
+     * A port to scrape on every pod behind the Services that list it.
      *
-     * @param port by its name
-     * @param target the address whose certificate a prober is asked for; null for the pod's own metrics
+     * @param port the port name
+     * @param target the address whose certificate the blackbox exporter probes; null for the pod's own metrics
      */
     public record Endpoint(String port, @Nullable String target) {
-        /** Where a prober answers. */
+        /** The blackbox exporter's probe path. */
         public static final String PROBE = "/probe";
 
-        /** The module in the prober's configuration. */
+        /** The module in the blackbox exporter's configuration. */
         public static final String MODULE = "certificate";
 
-        /** Of the request to a prober. */
+        /** Returns the query parameters of a probe request. */
         public Map<String, Object> parameters() {
             Map<String, Object> parameters = new LinkedHashMap<>();
             parameters.put("module", List.of(MODULE));
@@ -52,7 +52,7 @@ public record Monitor(
         ruleGroups = List.copyOf(ruleGroups);
     }
 
-    /** Whether it reads this port, which may have another role besides. */
+    /** Returns whether Prometheus scrapes this port, whatever its role. */
     public boolean reads(Port port) {
         return endpoints.contains(new Endpoint(port.name(), null));
     }

@@ -7,10 +7,10 @@ public final class Names {
     /** Longest DNS label, and with it the longest pod name, host name and label value. */
     public static final int LABEL = 63;
 
-    /** Longest name with dots. */
+    /** Longest DNS subdomain name. */
     public static final int SUBDOMAIN = 253;
 
-    /** Longest port name that containers may have and SRV queries can ask for. */
+    /** Longest port name, in containers and in SRV records. */
     public static final int PORT = 15;
 
     /**
@@ -74,12 +74,12 @@ public final class Names {
                         && isLabelValue(text.substring(slash + 1));
     }
 
-    /** The same for annotations, whose keys are compared in small letters: {@code Example.com/team}. */
+    /** Like {@link #isQualifiedName}, but annotation keys may have an upper-case prefix: {@code Example.com/team}. */
     public static boolean isAnnotationKey(String text) {
         return isQualifiedName(text.toLowerCase(Locale.ROOT));
     }
 
-    /** The name of a StorageClass, or nothing: claims without a class take volumes that somebody made by hand. */
+    /** A StorageClass name, or empty: a PVC with an empty class binds to statically provisioned volumes. */
     public static boolean isStorageClass(String text) {
         return text.isEmpty() || isSubdomain(text);
     }
@@ -98,7 +98,7 @@ public final class Names {
     }
 
     /**
-     * A name that every supported version takes for an environment variable: {@code [-._a-zA-Z][-._a-zA-Z0-9]*}, not
+     * An environment variable name that every supported version accepts: {@code [-._a-zA-Z][-._a-zA-Z0-9]*}, not
      * {@code .} and not beginning with {@code ..}.
      */
     public static boolean isEnvName(String text) {
@@ -108,7 +108,7 @@ public final class Names {
         return holdsOnly(text, "-_.");
     }
 
-    /** A name that versions from {@link KubernetesVersion#ANY_ENV_NAME} on take: printable ASCII without {@code =}. */
+    /** A name that {@link KubernetesVersion#ANY_ENV_NAME} and later accept: printable ASCII without {@code =}. */
     public static boolean isRelaxedEnvName(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -127,7 +127,7 @@ public final class Names {
         return holdsOnly(text, "-_.");
     }
 
-    /** Whether there is nothing but ASCII letters, digits and {@code others}. */
+    /** Whether the text contains only ASCII letters, digits and characters of {@code others}. */
     public static boolean holdsOnly(String text, String others) {
         for (int i = 0; i < text.length(); i++) {
             if (!isAlphanumeric(text.charAt(i)) && others.indexOf(text.charAt(i)) < 0) {
@@ -137,7 +137,7 @@ public final class Names {
         return true;
     }
 
-    /** Whether every surrogate has its other half: nothing else can be written as UTF-8. */
+    /** Whether the text has no unpaired surrogate, which UTF-8 cannot encode. */
     public static boolean isUnicode(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

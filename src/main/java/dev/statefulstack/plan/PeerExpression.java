@@ -5,11 +5,11 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text about members, written once with marks and computed for each of them.
+ * A template that is rendered for each member.
  *
- * <p>Marks: <code>{id}</code> the member's number, <code>{name}</code> its name, <code>{host}</code> its full DNS
- * name, <code>{port:NAME}</code> the number of a port of the group. <code>{{</code> and <code>}}</code> are braces. A
- * mark that means nothing fails at once; {@link #problem} looks before.
+ * <p>Placeholders: <code>{id}</code> is the member's ID, <code>{name}</code> its name, <code>{host}</code> its fully qualified DNS name,
+ * and <code>{port:NAME}</code> a port number. <code>{{</code> and <code>}}</code> are literal braces. Rendering throws on an unknown
+ * placeholder, so call {@link #problem} first.
  */
 public final class PeerExpression {
     private static final String PORT = "port:";
@@ -44,9 +44,9 @@ public final class PeerExpression {
     }
 
     /**
-     * Why the text cannot be computed, or null where it can.
+     * Returns why the template is invalid, or null if it is valid.
      *
-     * @param numbered whether the numbers of the members are known
+     * @param numbered whether the member IDs are known
      */
     public @Nullable String problem(List<Port> ports, boolean numbered) {
         for (int at = item.indexOf('{'); at >= 0; at = item.indexOf('{', at)) {
@@ -70,11 +70,11 @@ public final class PeerExpression {
 
     private static @Nullable String problem(String mark, List<Port> ports, boolean numbered) {
         if (mark.equals("id")) {
-            return numbered ? null : "the number is not known when the manifest is written";
+            return numbered ? null : "the ID is not known when the manifest is generated";
         }
         if (mark.startsWith(PORT)) {
             return find(mark, ports) == null
-                    ? "there is no port '" + mark.substring(PORT.length()) + "'; there are " + names(ports)
+                    ? "there is no port '" + mark.substring(PORT.length()) + "'; the ports are " + names(ports)
                     : null;
         }
         return mark.equals("name") || mark.equals("host") ? null : "it is not a valid placeholder";
@@ -118,7 +118,7 @@ public final class PeerExpression {
                 Port port = find(mark, ports);
                 if (port == null) {
                     throw new IllegalStateException(
-                            "'" + item + "' has the placeholder {" + mark + "}, which means nothing here");
+                            "'" + item + "' has the unknown placeholder {" + mark + "}");
                 }
                 yield Integer.toString(port.number());
             }

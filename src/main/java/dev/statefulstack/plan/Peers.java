@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text that tells a member about the others, or about itself: a seed list, a membership list, an address to
- * advertise. It is written with marks, and the stack computes it.
+ * A value that the stack computes from its pods, for peer discovery: a seed list, a member list, or an advertised address. You write a
+ * template for one pod, and the stack fills in its placeholders.
  *
  * <pre>
  * {@code Peers.all("{name}=http://{host}:{port:peer}")   // etcd-0=http://etcd-0.etcd-headless...:2380,etcd-1=...
@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Peers.self("http://{host}:{port:client}")       // http://$(POD_NAME).etcd-headless...:2379
  * }</pre>
  *
- * <p>Marks: <code>{host}</code> the full DNS name, <code>{name}</code> the pod's name, <code>{id}</code> its number,
- * <code>{port:NAME}</code> the number of the port called NAME. <code>{{</code> and <code>}}</code> are braces.
+ * <p>Placeholders: <code>{host}</code> is the pod's fully qualified DNS name, <code>{name}</code> its name, <code>{id}</code> its numeric
+ * ID, and <code>{port:NAME}</code> the number of the port NAME. <code>{{</code> and <code>}}</code> are literal braces.
  *
- * <p>All members read the same text, so a list cannot leave out the member that reads it.
+ * <p>All pods get the same value, so a list cannot exclude the pod that reads it.
  */
 @CheckReturnValue
 public final class Peers implements Env.Source {
@@ -35,10 +35,9 @@ public final class Peers implements Env.Source {
     }
 
     /**
-     * What stands around the members.
+     * The format of the list.
      *
-     * @param separator between two of them
-     * @param idBase the number of the member with the ordinal 0
+     * @param idBase the ID of the member with ordinal 0
      */
     private record Frame(
             @Nullable String prefix,
@@ -46,7 +45,7 @@ public final class Peers implements Env.Source {
             @Nullable String suffix,
             int idBase) {}
 
-    /** Why a text cannot be computed, and what to do about it. */
+    /** Why the value cannot be computed, and how to fix it. */
     public record Problem(String what, String fix) {}
 
     private final Members members;
@@ -65,75 +64,69 @@ public final class Peers implements Env.Source {
         return new Peers(members, number, item, new Frame("", ",", "", 0));
     }
 
-    /**
-     * All members: a membership list, which has to be complete. It changes with the number of members, and where it
-     * stands in the pod template that change rolls all of them.
-     */
+    /** Lists all pods, for a member list that must be complete. Scaling changes the list, which triggers a rolling restart. */
     public static Peers all(String item) {
         return of(Members.ALL, 0, item);
     }
 
     /**
-     * The first {@code count} members, or all where there are fewer: a seed list, of which any part is enough. It stays
-     * the same when members are added.
+     * Lists the first {@code count} pods, or all if there are fewer, for a seed list. Adding pods beyond {@code count} does not change
+     * it.
      */
     public static Peers first(int count, String item) {
         return of(Members.FIRST, count, item);
     }
 
-    /** The member with this ordinal, such as the one that others copy from. */
+    /** Refers to the pod with this ordinal, such as a fixed primary. */
     public static Peers member(int ordinal, String item) {
         return of(Members.ONE, ordinal, item);
     }
 
     /**
-     * The member that reads the text: Kubernetes puts its name in for <code>$(POD_NAME)</code>. In environment
-     * variables and arguments only, since nothing is put into files; and without <code>{id}</code>.
+     * Refers to the current pod, through <code>$(POD_NAME)</code>. It works only in environment variables and arguments, because
+     * Kubernetes does not expand variables in files. <code>{id}</code> is not available.
      */
     public static Peers self(String item) {
         return of(Members.SELF, 0, item);
     }
 
     /**
-     * The headless Service, whose name answers with the addresses of all members: <code>{host}</code> and
-     * <code>{name}</code> are the Service's.
+     * Refers to the headless Service, whose name resolves to the addresses of all pods. <code>{host}</code> and <code>{name}</code> are
+     * those of the Service.
      */
     public static Peers service(String item) {
         return of(Members.SERVICE, 0, item);
     }
 
     /**
-     * The same list with all members in it, the first ones first. Those behind them matter only to members that start for
-     * the first time, so in a file they replace no pods when members are added or removed.
+     * Extends a {@link #first} list with the remaining pods. Use it if those entries matter only at a pod's first start: in a file, they
+     * change without a rolling restart when you scale.
      */
     public Peers andRest() {
         return new Peers(members == Members.FIRST ? Members.FIRST_AND_REST : members, number, item, frame);
     }
 
-    /** The part of the list whose change replaces the pods that read it in a file. */
+    /** Returns the part of the list that triggers a rolling restart when it changes in a file. */
     public Peers rolling() {
         return new Peers(members == Members.FIRST_AND_REST ? Members.FIRST : members, number, item, frame);
     }
 
-    /** Sets what stands between two members. Default: a comma. */
+    /** Sets the separator between list items. Default: a comma. */
     public Peers separatedBy(String separator) {
         return framed(new Frame(frame.prefix, separator, frame.suffix, frame.idBase));
     }
 
-    /** Sets what stands before the first member. Default: nothing. */
+    /** Sets a string before the first item. Default: none. */
     public Peers prefix(String prefix) {
         return framed(new Frame(prefix, frame.separator, frame.suffix, frame.idBase));
     }
 
-    /** Sets what stands behind the last member. Default: nothing. */
+    /** Sets a string after the last item. Default: none. */
     public Peers suffix(String suffix) {
         return framed(new Frame(frame.prefix, frame.separator, suffix, frame.idBase));
     }
 
-    /**
-     * Sets what <code>{id}</code> is for the ordinal 0. Default: 0, so that a member's number is its ordinal; 1 for
-     * systems that count from 1.
-     */
+    /** Sets the <code>{id}</code> of the pod with ordinal 0. Default: 0, so the ID equals the ordinal. Use 1 if IDs start at 1. */
     public Peers idBase(int base) {
         return framed(new Frame(frame.prefix, frame.separator, frame.suffix, base));
     }
@@ -142,26 +135,26 @@ public final class Peers implements Env.Source {
         return new Peers(members, number, item, changed);
     }
 
-    /** Whether the text depends on who reads it. */
+    /** Returns whether the value differs for each pod, as with {@link #self}. */
     public boolean isAboutReader() {
         return members == Members.SELF;
     }
 
-    /** Why the text cannot be computed for members of this kind, or null where it can. Computes no member. */
+    /** Returns why the value cannot be computed for this group, or null if it can. Does not enumerate the members. */
     public @Nullable Problem problem(Group.Kind kind, Identity identity, List<Port> ports) {
         if (item == null || frame.prefix == null || frame.separator == null || frame.suffix == null) {
-            return new Problem("a part of it is null", "pass a text, which may be empty but for the members' own");
+            return new Problem("an argument is null", "pass a string; only the prefix, separator and suffix can be empty");
         }
         if (item.isEmpty()) {
-            return new Problem("it says nothing about a member", "write what is computed for each, such as {host}");
+            return new Problem("the template is empty", "pass a template for each pod, such as {host}");
         }
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(item + frame.prefix + frame.separator + frame.suffix)) {
-            return new Problem("it holds half of a surrogate pair", "remove the broken character");
+            return new Problem("it contains an unpaired surrogate", "remove the invalid character");
         }
         if (kind == Group.Kind.STATELESS && members != Members.SERVICE) {
             return new Problem(
-                    "pods of a Deployment have no names of their own",
-                    "use Peers.service(...) for the addresses of all of them, or StatefulStack.of(name)");
+                    "the pods of a Deployment have no stable names",
+                    "use Peers.service(...) for the addresses of all pods, or StatefulStack.of(name)");
         }
         boolean numbered = members != Members.SELF && members != Members.SERVICE;
         String problem = PeerExpression.of(item).problem(ports, numbered);
@@ -170,28 +163,28 @@ public final class Peers implements Env.Source {
                     problem,
                     numbered
                             ? "use {host}, {name}, {id} and {port:NAME}, and {{ for a brace"
-                            : "use {host}, {name} and {port:NAME}, and {{ for a brace; a member's own number comes from"
+                            : "use {host}, {name} and {port:NAME}, and {{ for a brace; for the pod's ordinal, use"
                                     + " .env(\"ID\", Env.Self.ORDINAL)");
         }
         return frame.idBase < 0
-                ? new Problem("numbers would begin at " + frame.idBase, "use .idBase(0) or .idBase(1)")
+                ? new Problem("IDs would start at " + frame.idBase, "use .idBase(0) or .idBase(1)")
                 : numberProblem(identity);
     }
 
     private @Nullable Problem numberProblem(Identity identity) {
         int last = identity.firstOrdinal() + identity.replicas() - 1;
         if (rolling().members == Members.FIRST && number < 1) {
-            return new Problem("the first " + number + " members are none", "use Peers.first(1, ...) or more");
+            return new Problem("the count " + number + " selects no members", "use Peers.first(1, ...) or more");
         }
         if (members == Members.ONE && (number < identity.firstOrdinal() || number > last)) {
             return new Problem(
-                    "there is no member " + number + "; there are " + identity.firstOrdinal() + " to " + last,
+                    "there is no member " + number + "; the ordinals are " + identity.firstOrdinal() + " to " + last,
                     "use Peers.member(" + identity.firstOrdinal() + ", ...)");
         }
         return null;
     }
 
-    /** The text for the members of this identity. */
+    /** Computes the value for the members of this group. */
     public String text(Identity identity, List<Port> ports, Dns dns) {
         return frame.prefix
                 + PeerExpression.of(Objects.requireNonNull(item))
@@ -218,7 +211,7 @@ public final class Peers implements Env.Source {
         return numbered;
     }
 
-    /** As the user typed its beginning: {@code Peers.first(2, "{host}")}. */
+    /** Returns the factory call that created this value, such as {@code Peers.first(2, "{host}")}. */
     @Override
     public String toString() {
         String quoted = item == null ? "null" : '"' + item + '"';

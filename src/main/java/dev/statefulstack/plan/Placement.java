@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where and as whom members run.
+ * The scheduling constraints, ServiceAccount and RBAC permissions of the members.
  *
  * @param serviceAccount null for the namespace's default account
  * @param priorityClass null for the cluster's default
@@ -22,9 +22,9 @@ public record Placement(
         Rights rights) {
     /** Whether members must be spread evenly over zones. */
     public enum ZoneSpread {
-        /** As evenly as there is room. */
+        /** As even as capacity allows. */
         PREFERRED,
-        /** A member that would make it uneven waits. */
+        /** A pod that would make the spread uneven stays Pending. */
         REQUIRED
     }
 
@@ -34,7 +34,7 @@ public record Placement(
         pullSecrets = List.copyOf(pullSecrets);
     }
 
-    /** With these rights for the user's account, or for a new one of that name. */
+    /** Grants these permissions to the user's ServiceAccount, or else to a new one with this name. */
     Placement withRights(String account, List<Rights.Grant> grants) {
         return new Placement(
                 nodeSelector,

@@ -3,13 +3,13 @@ package dev.statefulstack.plan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A stateful system as any orchestrator could run it: computed, complete, and free of Kubernetes objects. */
+/** The complete, computed description of a stack, between its options and its Kubernetes objects. Unrelated to the command {@code plan}. */
 public record Plan(TargetCluster site, Labels labels, Placement placement, Protection protection, Parts parts) {
     /**
-     * What the system consists of.
+     * The components of the stack.
      *
-     * @param accesses in the order in which a reader wants them: members first, then clients
-     * @param certificates that members read
+     * @param accesses the Services in output order: headless first, then client Services
+     * @param guards the PodDisruptionBudgets and NetworkPolicies
      */
     public record Parts(
             List<Group> groups,
@@ -37,11 +37,11 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     }
 
     /**
-     * Which guards the user wants.
+     * Which safeguards are enabled.
      *
-     * @param budgets keep members from being drained together
-     * @param networkPolicies let only members reach the ports between members
-     * @param clients who alone reaches the ports for clients; empty for everybody
+     * @param budgets whether to generate PodDisruptionBudgets
+     * @param networkPolicies whether to generate NetworkPolicies
+     * @param clients the only pods that may connect to client ports; empty for all pods
      */
     public record Protection(boolean budgets, boolean networkPolicies, List<Client> clients) {
         public Protection {
@@ -53,7 +53,7 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         return parts.groups();
     }
 
-    /** The pods that Prometheus asks in place of members. */
+    /** Returns the exporters of all monitors. */
     public List<Exporter> exporters() {
         List<Exporter> exporters = new ArrayList<>();
         for (Monitor monitor : parts.monitors()) {
@@ -62,7 +62,7 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         return exporters;
     }
 
-    /** Those of the ports at which metrics are read. */
+    /** Returns the given ports that Prometheus scrapes. */
     public List<Port> measured(List<Port> ports) {
         List<Port> measured = new ArrayList<>();
         for (Port port : ports) {
@@ -77,12 +77,12 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         return measured;
     }
 
-    /** Whether the members have a disruption budget. One over a single member either blocks every drain for ever or protects nothing. */
+    /** Returns whether the pods get a PodDisruptionBudget. For a single pod, it would either block every drain or protect nothing. */
     public boolean hasBudget(Safeguards guard) {
         return protection.budgets() && members(guard.role()) > 1;
     }
 
-    /** The same plan with this monitor in place of others, and with more ConfigMaps, which restart no pod. */
+    /** Returns a copy with only this monitor, and with additional ConfigMaps that restart no pod. */
     public Plan withMonitor(Monitor monitor, List<ConfigData> configs) {
         Parts with = new Parts(
                 parts.groups(),
@@ -95,7 +95,7 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         return new Plan(site, labels, placement, protection, with);
     }
 
-    /** How many members the role covers. */
+    /** Returns the number of members that the role covers. */
     public int members(Role role) {
         int members = 0;
         for (Group group : groups()) {
@@ -105,10 +105,10 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     }
 
     /**
-     * The same plan with one more ConfigMap, whose change rolls the pods: a checksum stands in the pod template. What
-     * is mounted file by file, or read at the start only, would otherwise change with whichever pod happens to restart.
+     * Returns a copy with one more ConfigMap, and its checksum in the pod template, so that a change triggers a rolling restart.
+     * Otherwise a subPath mount, or a file that is read only at startup, would take effect whenever a pod happens to restart.
      *
-     * @param checksum of all that pods have to restart for
+     * @param checksum the checksum of all content that requires a restart
      */
     public Plan withRollingConfig(ConfigData config, String checksum) {
         List<ConfigData> configs = new ArrayList<>(parts.configs());
@@ -118,11 +118,11 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
                 site, labels.withPodAnnotation(Labels.CONFIG_CHECKSUM, checksum), placement, protection, with.parts);
     }
 
-    /** The same plan with the parts of another one, whose names and roles differ. */
+    /** Merges another plan into this one. Their names and roles must differ. */
     public Plan with(Plan other) {
         Parts more = other.parts;
         List<Group> groups = new ArrayList<>(parts.groups());
-        // A changed file of one rolls no pods of the other.
+        // Each plan keeps its config checksum, so that a changed file restarts only its own pods.
         more.groups().forEach(group -> groups.add(group.withLabels(labels.forMembersOf(other.labels))));
         Parts all = new Parts(
                 groups,
@@ -148,7 +148,7 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         return with(groups(), accesses, parts.configs(), parts.tasks(), parts.certificates());
     }
 
-    /** The same plan for members that are all alike, and need neither names nor volumes. */
+    /** Returns a copy whose groups run as Deployments. */
     public Plan stateless() {
         List<Group> alike = new ArrayList<>();
         groups().forEach(group -> alike.add(group.stateless()));
@@ -166,8 +166,8 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     }
 
     /**
-     * The same plan for members that may call the API server. Without grants they name the default account: pods keep an
-     * earlier one that their manifest no longer names.
+     * Returns a copy whose members have these RBAC permissions. Without grants, pods name the default ServiceAccount explicitly, because
+     * removing the field would keep the previous one.
      */
     public Plan withRights(List<Rights.Grant> grants) {
         return new Plan(

@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A port that members listen on. Everything else refers to it by name.
+ * A port that a stack's pods listen on. Probes and placeholders refer to it by name.
  *
- * @param name the protocol's short name; it is what SRV queries ask for, so at most {@value Names#PORT} characters
- * @param appProtocol what service meshes should take the traffic for
+ * @param name the port name, which also appears in SRV records; at most {@value Names#PORT} characters
+ * @param appProtocol the Service port's {@code appProtocol}, for service meshes
  */
 public record Port(String name, int number, Role role, Protocol protocol, String appProtocol) {
-    /** How bytes travel. One number may be a port of each. */
+    /** The transport protocol. A TCP port and a UDP port can have the same number. */
     public enum Protocol {
         TCP,
         UDP
     }
 
-    /** Who connects. */
+    /** Who connects to a port. The role determines which Services list the port, and what the NetworkPolicy allows. */
     public enum Role {
-        /** Clients from anywhere: the port stands in the client Service. */
+        /** Clients. The client Service lists the port. */
         CLIENT,
-        /** Members of the same stack only. */
+        /** Only the pods of the same stack. */
         PEER,
-        /** Whatever collects measurements, member by member: the port stands in the headless Service only. */
+        /** Prometheus, which scrapes each pod. Only the headless Service lists the port. */
         METRICS,
-        /** Nobody but the kubelet: the port stands in no Service. */
+        /** Only the kubelet. No Service lists the port. */
         PROBE
     }
 
@@ -35,12 +35,12 @@ public record Port(String name, int number, Role role, Protocol protocol, String
     /** HTTP/2 without TLS, which is what gRPC runs on. */
     private static final String GRPC = "kubernetes.io/h2c";
 
-    /** Of TCP. */
+    /** Creates a TCP port. */
     public Port(String name, int number, Role role, String appProtocol) {
         this(name, number, role, Protocol.TCP, appProtocol);
     }
 
-    /** A port whose protocol its name tells, where it is one that meshes and gateways know. */
+    /** Creates a port, and infers its {@code appProtocol} from its name. */
     public static Port named(String name, int number, Role role, Protocol protocol) {
         String appProtocol = protocol == Protocol.TCP
                 ? appProtocol(name)
@@ -59,12 +59,12 @@ public record Port(String name, int number, Role role, Protocol protocol, String
         };
     }
 
-    /** Whether gRPC is spoken there, without TLS. */
+    /** Returns whether the port serves gRPC without TLS. */
     public boolean isGrpc() {
         return appProtocol.equals(GRPC);
     }
 
-    /** Those that clients connect to, by TCP: to UDP nobody connects. */
+    /** Returns the TCP client ports. */
     public static List<Port> accepting(List<Port> ports) {
         List<Port> found = new ArrayList<>();
         for (Port port : withRole(ports, Role.CLIENT)) {
@@ -75,7 +75,7 @@ public record Port(String name, int number, Role role, Protocol protocol, String
         return found;
     }
 
-    /** Those of {@code ports} with the role. */
+    /** Returns the ports with this role. */
     public static List<Port> withRole(List<Port> ports, Role role) {
         List<Port> found = new ArrayList<>();
         for (Port port : ports) {

@@ -6,18 +6,24 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A check of a member, repeated while it runs.
+ * A startup, readiness or liveness probe. By default, it runs every 10 seconds with a timeout of 5 seconds, and fails after 3 consecutive
+ * failures. A probe is immutable: each option returns a modified copy.
  *
- * @param period seconds from one check to the next
- * @param timeout seconds that one check may take
- * @param failures how many failed checks in a row count
+ * <pre>
+ * {@code stack.readiness(Probe.http("http", "/ready").every(5).failures(6))
+ * }</pre>
+ *
+ * @param action the check to perform
+ * @param period {@code periodSeconds}
+ * @param timeout {@code timeoutSeconds}
+ * @param failures {@code failureThreshold}
  */
 @CheckReturnValue
 public record Probe(Action action, int period, int timeout, int failures) {
-    /** What is done to check. */
+    /** The check that a probe performs. */
     public sealed interface Action permits Tcp, Http, Exec, Grpc {}
 
-    /** The port, by name, accepts connections. */
+    /** Opens a TCP connection to the named port. */
     public record Tcp(String port) implements Action {
         @Override
         public String toString() {
@@ -25,7 +31,7 @@ public record Probe(Action action, int period, int timeout, int failures) {
         }
     }
 
-    /** A GET of the path, at a port by name, answers with 2xx or 3xx. */
+    /** Sends an HTTP GET to the named port, and expects status 2xx or 3xx. */
     public record Http(String port, String path) implements Action {
         @Override
         public String toString() {
@@ -33,7 +39,7 @@ public record Probe(Action action, int period, int timeout, int failures) {
         }
     }
 
-    /** The command ends with 0. Kubernetes does not replace <code>$(NAME)</code> in it reliably: use a shell's own. */
+    /** Runs a command, and expects exit code 0. Kubernetes does not reliably expand <code>$(NAME)</code> in it: use shell variables. */
     public record Exec(List<String> command) implements Action {
         public Exec {
             command = List.copyOf(command);
@@ -45,7 +51,7 @@ public record Probe(Action action, int period, int timeout, int failures) {
         }
     }
 
-    /** gRPC's health service answers SERVING, at a port by name. */
+    /** Calls the gRPC health service on the named port, and expects SERVING. */
     public record Grpc(String port) implements Action {
         @Override
         public String toString() {
@@ -56,27 +62,28 @@ public record Probe(Action action, int period, int timeout, int failures) {
     private static final int PERIOD = 10;
     private static final int FAILURES = 3;
 
+    /** Creates a TCP probe with this period and timeout, in seconds, and this failure threshold. */
     public static Probe tcp(String port, int period, int timeout, int failures) {
         return new Probe(new Tcp(port), period, timeout, failures);
     }
 
-    /** The port, by name, accepts connections. Every 10 seconds; three failures count. */
+    /** Creates a probe that succeeds if the named port accepts a TCP connection. */
     public static Probe tcp(String port) {
         return of(new Tcp(port));
     }
 
-    /** A GET of the path, at a port by name, succeeds. Every 10 seconds; three failures count. */
+    /** Creates a probe that succeeds if an HTTP GET of the path on the named port returns status 2xx or 3xx. */
     public static Probe http(String port, String path) {
         return of(new Http(port, path));
     }
 
-    /** The command ends with 0. Every 10 seconds; three failures count. */
+    /** Creates a probe that succeeds if the command exits with code 0. The command runs in the container, without a shell. */
     public static Probe exec(String... command) {
         boolean complete = command != null && Arrays.stream(command).noneMatch(Objects::isNull);
         return of(new Exec(complete ? List.of(command) : List.of()));
     }
 
-    /** gRPC's health service answers SERVING, at a port by name. Every 10 seconds; three failures count. */
+    /** Creates a probe that succeeds if the gRPC health service on the named port returns SERVING. */
     public static Probe grpc(String port) {
         return of(new Grpc(port));
     }
@@ -85,22 +92,22 @@ public record Probe(Action action, int period, int timeout, int failures) {
         return new Probe(action, PERIOD, 5, FAILURES);
     }
 
-    /** The same check with more seconds, or fewer, for its answer. */
+    /** Sets {@code timeoutSeconds}: how long one check may take. Default: 5. */
     public Probe timeout(int seconds) {
         return new Probe(action, period, seconds, failures);
     }
 
-    /** The same check at another interval, in seconds. */
+    /** Sets {@code periodSeconds}: the interval between checks. Default: 10. */
     public Probe every(int seconds) {
         return new Probe(action, seconds, timeout, failures);
     }
 
-    /** The same check with more or fewer failures that count. */
+    /** Sets {@code failureThreshold}: how many consecutive checks must fail. Default: 3. */
     public Probe failures(int count) {
         return new Probe(action, period, timeout, count);
     }
 
-    /** As it is typed. */
+    /** Describes the probe as a Java expression, for findings. */
     @Override
     public String toString() {
         return "Probe." + action

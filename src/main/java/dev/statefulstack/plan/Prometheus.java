@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Prometheus that watches stacks. Every call returns a changed copy.
+ * The Prometheus installation that monitors a stack. It is immutable: each option returns a modified copy.
  *
  * <pre>
  * {@code kafka.monitoring(Prometheus.operator("release", "kube-prometheus-stack").scrapedFrom("monitoring"))
@@ -31,31 +31,31 @@ public final class Prometheus {
         this.typed = typed;
     }
 
-    /** One of the Prometheus operator that takes all ServiceMonitors and PrometheusRules. */
+    /** Uses the Prometheus Operator, with a Prometheus that selects all ServiceMonitors and PrometheusRules. */
     public static Prometheus operator() {
         return new Prometheus(true, "Prometheus.operator()");
     }
 
     /**
-     * One of the Prometheus operator that takes the ServiceMonitors and PrometheusRules with this label. For the chart
-     * kube-prometheus-stack, it is {@code release} with the name of the release.
+     * Uses the Prometheus Operator, with a Prometheus that selects ServiceMonitors and PrometheusRules by this label. For the
+     * kube-prometheus-stack chart, pass {@code release} and the Helm release name.
      */
     public static Prometheus operator(String label, String value) {
         return new Prometheus(true, "Prometheus").labelled("operator", label, value);
     }
 
-    /** One that you configure by hand: the ConfigMap {@code <stack>-prometheus} has the texts to paste. */
+    /** Uses Prometheus without the Operator. Copy the scrape configuration and rules from the ConfigMap {@code <stack>-prometheus}. */
     public static Prometheus withoutOperator() {
         return new Prometheus(false, "Prometheus.withoutOperator()");
     }
 
-    /** Adds one more label by which the operator finds the ServiceMonitor and the PrometheusRule. */
+    /** Adds a label to the ServiceMonitor and the PrometheusRule, for the Operator's selectors. */
     public Prometheus label(String key, String value) {
         return labelled("label", key, value);
     }
 
     /**
-     * Sets the namespace in which Prometheus runs: only its pods reach the metrics. May be called for several. Default:
+     * Sets the namespace that Prometheus runs in. Only its pods can scrape the metrics. Calls add up. Default:
      * {@code monitoring}.
      */
     public Prometheus scrapedFrom(String namespace) {
@@ -64,21 +64,21 @@ public final class Prometheus {
         return copy;
     }
 
-    /** Adds a label to all alerts, for the routes of Alertmanager. The label {@code severity} replaces that of each alert. */
+    /** Adds a label to all alerts, for Alertmanager routing. A {@code severity} label overrides each alert's severity. */
     public Prometheus alertLabel(String name, String value) {
         Prometheus copy = then("alertLabel", name, value);
         copy.alertLabels.put(String.valueOf(name), String.valueOf(value));
         return copy;
     }
 
-    /** Leaves an alert out: {@code KafkaDiskFullSoon} for one system, {@code DiskFullSoon} for all. */
+    /** Disables an alert: {@code KafkaDiskFullSoon} for one system, or {@code DiskFullSoon} for all. */
     public Prometheus withoutAlert(String name) {
         Prometheus copy = then("withoutAlert", name);
         copy.leftOut.add(String.valueOf(name));
         return copy;
     }
 
-    /** Leaves the dashboard out. */
+    /** Omits the Grafana dashboard. */
     public Prometheus withoutDashboard() {
         Prometheus copy = then("withoutDashboard");
         copy.hasDashboard = false;
@@ -108,7 +108,7 @@ public final class Prometheus {
         return copy;
     }
 
-    /** As it was typed. */
+    /** Returns the Java expression that creates this value. */
     @Override
     public String toString() {
         return typed;

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Kubernetes' amounts of memory, storage and CPU: {@code 2Gi}, {@code 500m}, {@code 1.5}. */
+/** Parses and compares Kubernetes quantities, such as {@code 2Gi}, {@code 500m} and {@code 1.5}. */
 public final class Quantities {
     private static final long MIB = 1L << 20;
     private static final BigDecimal KIB = BigDecimal.valueOf(1L << 10);
 
     private Quantities() {}
 
-    /** The amount in bytes or cores, or null where Kubernetes would not take the text. */
+    /** Returns the amount in bytes or cores, or null if the text is not a valid quantity. */
     public static @Nullable BigDecimal parse(String text) {
         int end = 0;
         while (end < text.length() && "+-.0123456789".indexOf(text.charAt(end)) >= 0) {
@@ -69,12 +69,12 @@ public final class Quantities {
                 : '0';
     }
 
-    /** Whether so little memory or storage was hardly meant: the unit is missing. */
+    /** Returns whether a size is so small that its unit is probably missing. */
     public static boolean lacksUnit(long bytes) {
         return bytes < MIB;
     }
 
-    /** The size that somebody meant who wrote {@code 200GB}, {@code 4g} or {@code 10 Gi}, or null where nobody can know. */
+    /** Suggests the intended quantity for input such as {@code 200GB}, {@code 4g} or {@code 10 Gi}. Returns null if there is none. */
     public static @Nullable String meant(String text) {
         int end = 0;
         while (end < text.length() && ".0123456789".indexOf(text.charAt(end)) >= 0) {

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Registries that stand in place of others, for nodes that cannot or shall not reach these.
+ * Registry mirrors, for Kubernetes nodes that cannot or must not pull from the upstream registries.
  *
- * @param all in place of every public one; empty for none
- * @param single in place of single ones, by their hosts
+ * @param all the mirror of all public registries; empty for none
+ * @param single the mirrors of individual registries, by host
  */
 public record Registries(String all, Map<String, String> single) {
-    /** Every image comes from where its name says. */
+    /** No mirrors. */
     public static final Registries NONE = new Registries("", Collections.emptyMap());
 
     private static final String DOCKER_HUB = "docker.io";
@@ -21,7 +21,7 @@ public record Registries(String all, Map<String, String> single) {
     private static final List<String> DOCKER_HUB_ALIASES =
             List.of("index.docker.io", "registry-1.docker.io", "registry.hub.docker.com");
 
-    /** Where anybody can publish, or makers of servers do. Others are the user's own, and so stand for themselves. */
+    /** Public and vendor registries. Any other host is assumed to be private, and is not mirrored by default. */
     private static final List<String> PUBLIC = List.of(
             DOCKER_HUB,
             "quay.io",
@@ -38,7 +38,7 @@ public record Registries(String all, Map<String, String> single) {
         single = Collections.unmodifiableMap(new TreeMap<>(single));
     }
 
-    /** The image as nodes pull it. */
+    /** Returns the image's name in its mirror, or the unchanged name if it has no mirror. */
     public String place(String image) {
         if (all.isEmpty() && single.isEmpty()) {
             return image;
@@ -48,11 +48,11 @@ public record Registries(String all, Map<String, String> single) {
         return mirror.isEmpty() ? image : mirror + full.substring(full.indexOf('/'));
     }
 
-    /** The registry of these that the image was taken from in place of its own; empty for none. */
+    /** Returns the mirror that an already rewritten image is pulled from; empty for none. */
     public String of(String placed) {
         String found = placed.startsWith(all + "/") ? all : "";
         for (String mirror : single.values()) {
-            // One may be a path in the other.
+            // One mirror can be a path inside another, so the longest match wins.
             if (placed.startsWith(mirror + "/") && mirror.length() > found.length()) {
                 found = mirror;
             }
@@ -60,12 +60,12 @@ public record Registries(String all, Map<String, String> single) {
         return found;
     }
 
-    /** Empty where the image comes from where its name says. */
+    /** Returns the image's mirror; empty for none. */
     private String mirror(String full) {
         return single.getOrDefault(keyOf(full), PUBLIC.contains(host(full)) ? all : "");
     }
 
-    /** The host by which {@link #single} knows the image's registry; the image's own host if it has no entry. */
+    /** Returns the key of the image's registry in {@link #single}, or the image's host if it has no entry. */
     public String keyOf(String image) {
         String host = host(image);
         if (host.equals(DOCKER_HUB) && !single.containsKey(host)) {
@@ -84,7 +84,7 @@ public record Registries(String all, Map<String, String> single) {
     }
 
     /**
-     * The image with what runtimes add: {@code docker.io/library/cassandra:5.0.9} for {@code cassandra:5.0.9}. Source:
+     * Normalizes an image name as container runtimes do: {@code docker.io/library/cassandra:5.0.9} for {@code cassandra:5.0.9}. Source:
      * distribution/reference normalize.go, splitDockerDomain.
      */
     public static String full(String image) {

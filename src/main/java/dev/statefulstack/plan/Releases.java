@@ -6,16 +6,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of an image: the newest ones, how long their makers mend them, and the ways from old to new.
+ * The release series of an image: their latest versions, their end-of-life dates, and the supported upgrade paths.
  *
- * @param image its name, with {@code %s} for the version
- * @param product as endoflife.date calls it, from where the series are
- * @param first the oldest version that the system's facts were read from or tried with. The newest one is in the last series
- * @param series from old to new
- * @param ways from old to new
+ * @param image the image name, with {@code %s} for the version
+ * @param product the product's name on endoflife.date, the source of the series
+ * @param first the oldest version whose sources were read or that was tested. The newest is in the last series
+ * @param series oldest first
+ * @param ways the upgrade paths, oldest first
  */
 public record Releases(String image, String product, Version first, List<Series> series, List<Way> ways) {
-    /** The day as of which a series counts as supported. {@code src/release/versions.sh} says when to move it. */
+    /** The date on which support status is evaluated. {@code src/release/versions.sh} reports when to update it. */
     public static final String COMPARED = "2026-12-21";
 
     public Releases {
@@ -24,13 +24,13 @@ public record Releases(String image, String product, Version first, List<Series>
     }
 
     /**
-     * Versions with the same first two numbers; with the same first one, where versions have only two.
+     * A release series: versions with the same major and minor number, or the same major number if versions have only two parts.
      *
-     * @param newest the newest patch version
-     * @param until the day on which its makers stop to mend it, such as {@code 2027-07-15}; empty where they have not said
+     * @param newest the latest patch release
+     * @param until the end-of-life date, such as {@code 2027-07-15}; empty if not announced
      */
     public record Series(Version newest, String until) {
-        /** Whether its makers had stopped to mend it when the series were compared. */
+        /** Returns whether the series had reached its end of life on {@link #COMPARED}. */
         public boolean isOver() {
             return !until.isEmpty() && until.compareTo(COMPARED) <= 0;
         }
@@ -46,11 +46,7 @@ public record Releases(String image, String product, Version first, List<Series>
         }
     }
 
-    /**
-     * Who goes up to a version, or over it, comes from another one or a newer one.
-     *
-     * @param from the oldest version that can go on
-     */
+    /** An upgrade path: upgrading to {@code to} or later requires at least version {@code from}. */
     record Way(Version from, Version to) {}
 
     /** Without a series yet. */
@@ -65,7 +61,7 @@ public record Releases(String image, String product, Version first, List<Series>
         return new Releases(image, product, first, all, ways);
     }
 
-    /** Says that only {@code from} and newer versions can go up to the version {@code to}, or over it. */
+    /** Declares that upgrading to {@code to} or later requires at least version {@code from}. */
     public Releases way(String from, String to) {
         List<Way> all = new ArrayList<>(ways);
         all.add(new Way(version(from), version(to)));
@@ -80,7 +76,7 @@ public record Releases(String image, String product, Version first, List<Series>
         return series.get(series.size() - 1).newest();
     }
 
-    /** The image that a stack has where nobody names one. */
+    /** Returns the image with the latest version. */
     public String defaultImage() {
         return image.replace("%s", newest().toString());
     }
@@ -102,13 +98,13 @@ public record Releases(String image, String product, Version first, List<Series>
         return null;
     }
 
-    /** What to do instead of the step from one version to a newer one; empty where a cluster may go on. */
+    /** Returns the fix for an unsupported upgrade; empty if the upgrade is supported. */
     public String refusal(Version was, Version is) {
         Version stop = stopBetween(was, is);
         return stop == null
                 ? ""
                 : "upgrade to " + stop + (stop.patch() == 0 ? "" : " or a later patch version")
-                        + " first: its makers support no way from " + was + " to " + is;
+                        + " first: a direct upgrade from " + was + " to " + is + " is not supported upstream";
     }
 
     private @Nullable Version stopBetween(Version was, Version is) {

@@ -3,9 +3,9 @@ package dev.statefulstack.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member's container may use.
+ * The resource requests and limits of a container.
  *
- * @param cpuLimit null for none: a limit makes the kernel pause the process although the node has CPU to spare
- * @param memory both request and limit, so that the member is never the first to be killed for memory
+ * @param cpuLimit null for none: a limit throttles the process even if the node has spare CPU
+ * @param memory both request and limit, so that the pod is not the first to be evicted under memory pressure
  */
 public record Resources(String cpu, @Nullable String cpuLimit, String memory) {}

@@ -3,9 +3,9 @@ package dev.statefulstack.plan;
 import java.util.List;
 
 /**
- * What members may do in their namespace: what becomes a Role and its binding. Only members with rights get a token.
+ * The members' RBAC permissions in their namespace: a Role and its RoleBinding. Only members with permissions get a token.
  *
- * @param makesAccount whether the service account is the stack's own
+ * @param makesAccount whether the stack generates the ServiceAccount
  */
 public record Rights(boolean makesAccount, List<Grant> grants) {
     public static final Rights NONE = new Rights(false, List.of());
@@ -13,7 +13,7 @@ public record Rights(boolean makesAccount, List<Grant> grants) {
     /**
      * Verbs for a resource of the core API.
      *
-     * @param names of the objects; empty for all
+     * @param names the object names; empty for all
      */
     public record Grant(String resource, List<String> verbs, List<String> names) {
         public Grant {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The labels that tell the pods of one group from those of the stack's other groups.
+ * The labels that distinguish the pods of one group from those of the stack's other groups. Not an RBAC Role.
  *
  * <p>A role with fewer labels covers all roles that have the same ones and more: {@code dc=dc1} covers
  * {@code dc=dc1, rack=r1}.

@@ -3,11 +3,11 @@ package dev.statefulstack.plan;
 import java.util.List;
 
 /**
- * What protects the pods of a role together: a disruption budget and a network policy.
+ * The PodDisruptionBudget and the NetworkPolicy for the pods of a role.
  *
- * @param ports of these pods; clients may reach theirs from anywhere, the others only pods of the stack
- * @param peerRanges more ports that only pods of the stack may reach
- * @param maxUnavailable how many of the pods may be drained at once
+ * @param ports the pods' ports; each port's role determines who may connect
+ * @param peerRanges additional ports that only the stack's pods may connect to
+ * @param maxUnavailable how many of the pods may be evicted at once
  */
 public record Safeguards(String name, Role role, List<Port> ports, List<PortRange> peerRanges, int maxUnavailable) {
     public Safeguards(String name, Role role, List<Port> ports, int maxUnavailable) {

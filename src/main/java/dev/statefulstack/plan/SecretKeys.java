@@ -3,9 +3,10 @@ package dev.statefulstack.plan;
 import java.util.List;
 
 /**
- * Something that reads keys of Secrets, such as the value of an option. It knows what they hold, which manifests do not
- * show, and which keys there are where a whole Secret is mounted.
+ * An option value that references Secret keys. It supplies what manifests do not show: a description of each key, and the required keys
+ * of a Secret that is mounted whole.
  */
 public interface SecretKeys {
+    /** Returns the referenced keys. */
     List<Env.SecretKey> secretKeys();
 }

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name in DNS for pods of a role: what becomes one Service.
+ * One Service for the pods of a role.
  *
- * @param outside how clients outside of the cluster come in; null where they don't
+ * @param outside the external access; null for a cluster-internal Service
  */
 public record ServicePlan(
         String name,
@@ -18,23 +18,23 @@ public record ServicePlan(
         List<Port> ports,
         @Nullable Outside outside) {
     public enum Kind {
-        /** Each member by its own name, ready or not: members look each other up before any of them is ready. */
+        /** Headless, with a DNS name for each member. It includes unready members, which must find each other to become ready. */
         MEMBERS,
-        /** The addresses of all that are ready, for clients that choose one themselves. */
+        /** Headless, with the addresses of all ready pods, for client-side load balancing. */
         BACKENDS,
-        /** One address that stands for all that are ready. */
+        /** ClusterIP: one address for all ready pods. */
         CLIENTS,
-        /** An address outside of the cluster, for one member or for all that are ready. */
+        /** LoadBalancer or NodePort, for one member or for all ready pods. */
         OUTSIDE
     }
 
     /**
-     * The way in from outside.
+     * Access from outside the Kubernetes cluster.
      *
-     * @param member the only one behind the address, or null for all
-     * @param nodePort the port that every node of the cluster opens; null for a load balancer of its own
-     * @param keepsClientAddress whether members see the client's address; nodes without a member then refuse traffic
-     * @param annotations for what reads them, such as the controllers of load balancers and of DNS zones
+     * @param member the only pod behind the Service, or null for all
+     * @param nodePort the node port; null for a LoadBalancer
+     * @param keepsClientAddress whether to preserve the client's source IP; nodes without a member then drop the traffic
+     * @param annotations the Service's annotations, such as those for load balancer and DNS controllers
      */
     public record Outside(
             @Nullable String member,
@@ -49,11 +49,11 @@ public record ServicePlan(
     public ServicePlan {
         ports = List.copyOf(ports);
         if ((kind == Kind.OUTSIDE) != (outside != null)) {
-            throw new IllegalArgumentException(name + " does not say how clients outside come in, or should not");
+            throw new IllegalArgumentException(name + " must have external access if and only if its kind is OUTSIDE");
         }
     }
 
-    /** Within the cluster. */
+    /** Creates a cluster-internal Service. */
     public ServicePlan(String name, Kind kind, Role role, List<Port> ports) {
         this(name, kind, role, ports, null);
     }

@@ -3,12 +3,12 @@ package dev.statefulstack.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients of an SQL server name it.
+ * The connection string parts of an SQL server.
  *
- * @param hosts with their ports, separated by commas
+ * @param hosts comma-separated {@code host:port} pairs
  * @param jdbc the parameters of a JDBC URL
- * @param libpq those of a URI for libpq
- * @param reads the same for clients that only read; null where these are for them
+ * @param libpq the parameters of a libpq URI
+ * @param reads the addresses for read-only clients; null if these are the read-only addresses
  */
 public record SqlAddresses(
         String hosts, String jdbc, String libpq, @Nullable SqlAddresses reads) {}

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member reads and writes: claims keep it, scratch space forgets it when the member is replaced.
+ * The volumes of a pod: PVCs, emptyDir scratch volumes, and files from ConfigMaps, Secrets and other images.
  *
  * @param keystore null for none
  */
@@ -18,14 +18,14 @@ public record Storage(
         List<Files> files,
         List<Copy> copies,
         @Nullable Keystore keystore) {
-    /** Where what runs before the member finds the keys of Secrets that only it reads. */
+    /** The directory where init containers find the Secret keys that only they mount. */
     public static final String SECRETS = "/secrets";
 
     /**
-     * A volume of its own for each member.
+     * A volumeClaimTemplate: one PVC for each member.
      *
      * @param storageClass null for the cluster's default
-     * @param folder the folder of the volume that is mounted; null for all of it
+     * @param folder the subPath to mount; null for the whole volume
      */
     public record Claim(
             String name,
@@ -38,18 +38,18 @@ public record Storage(
             this(name, mountPath, size, storageClass, null);
         }
 
-        /** The same claim, with one folder of the volume in place of the whole. */
+        /** Returns a copy that mounts only this subPath. */
         public Claim inFolder(String name) {
             return new Claim(this.name, mountPath, size, storageClass, name);
         }
     }
 
     /**
-     * A writable directory in an otherwise read-only file system.
+     * A writable emptyDir volume in an otherwise read-only file system.
      *
-     * @param seeded whether it begins with what the image has at the path
-     * @param additions what is added at the end of the image's files, by their names; only where it is seeded
-     * @param inMemory whether it counts as the container's memory, and takes nothing of the node's disk
+     * @param seeded whether it starts with a copy of the image's files at this path
+     * @param additions text to append to the seeded files, by file name
+     * @param inMemory whether it is a tmpfs, which counts as container memory and uses no node disk
      */
     public record Scratch(
             String name,
@@ -75,18 +75,17 @@ public record Storage(
             return new Scratch(name, mountPath, sizeLimit, false, Collections.emptyMap(), true);
         }
 
-        /** With the files as they are in the image, or with none. */
+        /** On the node's disk, without additions. */
         public Scratch(String name, String mountPath, String sizeLimit, boolean seeded) {
             this(name, mountPath, sizeLimit, seeded, Collections.emptyMap());
         }
     }
 
     /**
-     * A read-only directory with the keys of a ConfigMap or a Secret as files, or one such file beside those that the
-     * image has in the directory. Several may have one volume's name.
+     * A read-only mount of a ConfigMap or Secret: all keys as a directory, or one key as a file next to the image's files. Several mounts
+     * can share a volume name.
      *
-     * @param key the one that is mounted as a file at the path, or null for a directory of all. The kubelet keeps
-     *     directories up to date, and files as they were when the pod started.
+     * @param key the key to mount as a file, or null for a directory. The kubelet updates directory mounts, but not file mounts
      */
     public record Files(
             String name,
@@ -100,14 +99,13 @@ public record Storage(
             /** A directory with one key of a Secret, which the kubelet keeps up to date. */
             WATCHED_SECRET,
             /**
-             * A key of a Secret, copied to memory before the member starts, so that only its user can read it: what is
-             * mounted from a Secret belongs to root, and the member's group can read it. The image needs the command
-             * {@code install}.
+             * A Secret key that an init container copies to a tmpfs, so that only the member's user can read it. A directly mounted key
+             * is owned by root and readable by the group. The image must contain {@code install}.
              */
             PRIVATE_SECRET
         }
 
-        /** The path as one word, for what cannot have slashes: {@code conf.zoo.cfg} for {@code /conf/zoo.cfg}. */
+        /** Converts a path to a key without slashes: {@code conf.zoo.cfg} for {@code /conf/zoo.cfg}. */
         public static String flat(String path) {
             return path.substring(1).replace('/', '.');
         }
@@ -127,10 +125,10 @@ public record Storage(
     public record Copy(String name, String mountPath, String sizeLimit, String image, String file) {}
 
     /**
-     * A file that a program of the image makes of keys of Secrets, in the scratch space and before the member starts.
+     * A keystore that an init container builds from Secret keys, in a scratch volume, with a program of the image.
      *
      * @param command the program with its arguments
-     * @param secrets by the names that their files have in {@link #SECRETS}
+     * @param secrets the keys, by their file names in {@link #SECRETS}
      */
     public record Keystore(List<String> command, Map<String, Env.SecretKey> secrets) {
         public Keystore {
@@ -146,7 +144,7 @@ public record Storage(
         copies = List.copyOf(copies);
     }
 
-    /** Those of the files that come from there. */
+    /** Returns the mounts with this source. */
     public List<Files> files(Files.Source source) {
         List<Files> found = new ArrayList<>();
         for (Files file : files) {

@@ -4,7 +4,7 @@ import java.util.Map;
 
 /**
  * The order in which Argo CD applies objects: those of a higher wave wait until all of the lower ones are healthy. A
- * StatefulSet is healthy when every pod is ready and all that its partition lets go are replaced; one with {@code OnDelete}
+ * StatefulSet is healthy when every pod is ready and all pods at or above its partition are updated; one with {@code OnDelete}
  * does not wait for their replacement.
  *
  * <p>Source: argoproj/argo-cd docs/user-guide/sync-waves.md; argoproj/gitops-engine pkg/health/health_statefulset.go.

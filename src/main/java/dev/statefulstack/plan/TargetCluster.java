@@ -1,13 +1,12 @@
 package dev.statefulstack.plan;
 
 /**
- * Where a stack will live: the outside facts that every name depends on.
+ * The namespace and the Kubernetes cluster that a stack is generated for.
  *
- * @param clusterDomain the domain that the cluster's DNS serves, usually {@code cluster.local}; it is kubelet
- *     configuration, so no manifest can find it out
- * @param kubernetes the oldest version that the manifests must work on
- * @param registries where its nodes get images
- * @param givesUsers whether the cluster gives each pod a user and a group, and refuses others, as OpenShift does
+ * @param clusterDomain the cluster's DNS domain, usually {@code cluster.local}. It is a kubelet setting, so it cannot be detected
+ * @param kubernetes the oldest version that the manifests must support
+ * @param registries the registry mirrors
+ * @param givesUsers whether the cluster assigns user and group IDs and rejects others, as OpenShift does
  */
 public record TargetCluster(
         String namespace,
@@ -15,7 +14,7 @@ public record TargetCluster(
         KubernetesVersion kubernetes,
         Registries registries,
         boolean givesUsers) {
-    /** With images from where their names say, and users that pods choose. */
+    /** Without registry mirrors or assigned user IDs. */
     public TargetCluster(String namespace, String clusterDomain, KubernetesVersion kubernetes) {
         this(namespace, clusterDomain, kubernetes, Registries.NONE, false);
     }

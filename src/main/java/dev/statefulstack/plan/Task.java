@@ -4,14 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that runs beside the members and ends: what becomes one Job or CronJob.
+ * One Job or CronJob.
  *
- * <p>Its pods carry labels of their own, so that nothing that selects members counts them.
+ * <p>Its pods have separate labels, so that member selectors do not match them.
  *
- * @param purpose what it is for, which is the last part of its name
- * @param reaches the ports of members that it connects to
- * @param schedule of a CronJob, or null: then it runs once, and again under another name when it changes, as the template of
- *     a Job cannot change
+ * @param purpose the suffix of its name
+ * @param reaches the member ports that it connects to
+ * @param schedule the CronJob's schedule, or null for a Job. A Job's template is immutable, so a changed Job runs under a new name
  */
 public record Task(
         String purpose,
@@ -19,7 +18,7 @@ public record Task(
         Storage storage,
         List<Port> reaches,
         @Nullable String schedule) {
-    /** Characters behind the name of a Job: a dash and a checksum. */
+    /** The length of a Job name's suffix: a dash and a checksum. */
     public static final int CHECKSUM = 9;
 
     public Task {

@@ -4,10 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * A file that ends up in a container, with marks <code>@{name}</code> where computed values go. Neither Kubernetes, nor
- * shells, nor Helm, nor Flux give these marks a meaning.
+ * A template for a generated file, with <code>@{name}</code> placeholders. This syntax has no meaning to Kubernetes, shells, Helm or
+ * Flux.
  *
- * <p>A mark without a value and a value without a mark are mistakes of ours, and fail at once.
+ * <p>A placeholder without a value, or a value without a placeholder, is a bug and throws.
  */
 public final class Template {
     private final String file;
@@ -18,7 +18,7 @@ public final class Template {
         this.text = text;
     }
 
-    /** The file {@code templates/<file>} of the sources. */
+    /** Loads {@code templates/<file>} of the source tree. */
     public static Template load(String file) {
         return of(file, Texts.of(file));
     }
@@ -27,7 +27,7 @@ public final class Template {
         return new Template(file, text);
     }
 
-    /** The text with values in place of marks. Arguments alternate: mark, value, mark, value. */
+    /** Fills in the placeholders. The arguments alternate between name and value. */
     public String fill(String... marksAndValues) {
         Set<String> unused = new LinkedHashSet<>();
         for (int i = 0; i < marksAndValues.length; i += 2) {
@@ -38,7 +38,7 @@ public final class Template {
         for (int open = text.indexOf("@{"); open >= 0; open = text.indexOf("@{", from)) {
             int close = text.indexOf('}', open);
             if (close < 0) {
-                throw new IllegalStateException("template " + file + " has a placeholder without an end");
+                throw new IllegalStateException("template " + file + " has an unterminated placeholder");
             }
             String mark = text.substring(open + 2, close);
             filled.append(text, from, open).append(value(mark, marksAndValues));

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
  * A version number of a system.
  *
  * @param patch 0 where the text has none
- * @param text as it was written, without what stands behind a dash
+ * @param text the original spelling, without any suffix after a dash
  */
 public record Version(int major, int minor, int patch, String text) {
     public static Version of(int major, int minor, int patch) {
         return new Version(major, minor, patch, major + "." + minor + "." + patch);
     }
 
-    /** Reads {@code 4.4.0} or {@code 4.4}, also with something behind a dash; null for anything else. */
+    /** Parses {@code 4.4.0} or {@code 4.4}, with an optional suffix after a dash. Returns null for any other format. */
     public static @Nullable Version parse(String text) {
         int dash = text.indexOf('-');
         String number = dash < 0 ? text : text.substring(0, dash);
@@ -37,12 +37,11 @@ public record Version(int major, int minor, int patch, String text) {
         return minor != other.minor ? minor > other.minor : patch >= other.patch;
     }
 
-    /** Whether the minor version is newer than that of {@code tested}: then nothing is known about it. */
+    /** Returns whether the minor version is later than that of {@code tested}. */
     public boolean isBeyond(Version tested) {
         return major > tested.major || (major == tested.major && minor > tested.minor);
     }
 
-    /** As it was written. */
     @Override
     public String toString() {
         return text;

@@ -6,11 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user said with {@link Prometheus}, for those who plan.
+ * The resolved settings of a {@link Prometheus} option.
  *
- * @param labels by which the operator finds its objects
- * @param namespaces from which metrics are read
- * @param leftOut names of alerts
+ * @param labels the labels by which the Prometheus Operator selects its objects
+ * @param namespaces the namespaces that may scrape
+ * @param leftOut the names of disabled alerts
  */
 public record Watcher(
         boolean hasOperator,
@@ -19,7 +19,7 @@ public record Watcher(
         Map<String, String> alertLabels,
         List<String> leftOut,
         boolean hasDashboard) {
-    /** Null where it or one of its arguments is. */
+    /** Returns null if the option or one of its arguments is null. */
     public static @Nullable Watcher of(@Nullable Prometheus said) {
         return said == null || said.hasNull
                 ? null

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The service account of members with rights, their Role and its binding. Plain values save users a jar of fabric8. */
+/** Builds the ServiceAccount, Role and RoleBinding. Generic resources avoid a dependency on fabric8's RBAC model. */
 final class Accounts {
     private static final String GROUP = "rbac.authorization.k8s.io";
 

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The Certificate of cert-manager that fills a Secret, as plain values: its kind is not one of Kubernetes'. Source:
+ * Builds a cert-manager Certificate, as a generic resource because it is a custom resource. Source:
  * cert-manager/cert-manager deploy/crds/cert-manager.io_certificates.yaml, cert-manager.io/v1.
  */
 final class Certificates {
-    /** No name of DNS has a colon, or ends in a number. */
+    /** Matches IP addresses: no DNS name contains a colon or consists of numbers. */
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     private final ResourceFactory factory;
@@ -49,8 +49,8 @@ final class Certificates {
         for (String name : certificate.names()) {
             (ADDRESS.matcher(name).matches() ? addresses : names).add(name);
         }
-        // Some issuers, such as Vault, ask for one. Without it, the subject is empty, and Java refuses that unless the
-        // other names are critical. Source: JDK X509CertInfo.verifyCert; smallstep/certificates issue 302.
+        // Some issuers, such as Vault, require a common name. Without it the subject is empty, which Java rejects unless the
+        // SAN extension is critical. Source: JDK X509CertInfo.verifyCert; smallstep/certificates issue 302.
         spec.put("commonName", plan.labels().stack());
         spec.put("dnsNames", names);
         if (!addresses.isEmpty()) {

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The references to ConfigMaps in finished objects, with those that edits have added. */
+/** Rewrites the ConfigMap references in generated objects, including those that edits added. */
 public final class ConfigReferences {
     private ConfigReferences() {}
 

@@ -9,11 +9,11 @@ import java.util.StringTokenizer;
 /**
  * The order in which the fields of an object are written: the known ones by rank, then the others by name.
  *
- * <p>The list is kyaml's own, without additions, so that a file stays as it is when kpt or another tool on kyaml
- * formats it. It has no rank for {@code startupProbe} and other late comers; they follow the known ones.
+ * <p>The list is exactly kyaml's, so that kpt and other kyaml-based tools do not reorder a file when they format it. It lacks newer
+ * fields such as {@code startupProbe}, which follow the known ones.
  */
 final class FieldOrder implements Comparator<MapNode.Entry> {
-    /** Source: fieldSortOrder in kustomize's kyaml/yaml/order.go. Where a name stands twice the later place counts. */
+    /** Source: fieldSortOrder in kustomize's kyaml/yaml/order.go. For a duplicate name, the later position wins. */
     private static final String KNOWN = """
             name generateName namespace clusterName apiVersion kind metadata type labels annotations spec status
             stringData data binaryData

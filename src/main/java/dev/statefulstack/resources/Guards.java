@@ -26,7 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The disruption budget and the network policy of each guard. */
+/** Builds the PodDisruptionBudgets and NetworkPolicies. */
 final class Guards {
     private final ResourceFactory factory;
     private final Plan plan;
@@ -56,15 +56,15 @@ final class Guards {
     }
 
     /**
-     * Ingress only. A policy for egress would have to name the cluster's DNS, which no manifest knows, and a mistake
-     * there takes the members' names away from them.
+     * Ingress only. An egress policy would have to allow the cluster's DNS, whose location is unknown here, and a mistake would break name
+     * resolution for the members.
      */
     private NetworkPolicy networkPolicy(Safeguards guard) {
         List<NetworkPolicyIngressRule> rules = new ArrayList<>();
         List<Port> open = new ArrayList<>(Port.withRole(guard.ports(), Port.Role.CLIENT));
         List<Port> known = new ArrayList<>();
         if (!plan.protection().clients().isEmpty()) {
-            // Those outside of the cluster are no pods.
+            // External clients are not pods, so their ports stay open.
             known.addAll(open);
             open.retainAll(portsForOutside());
             known.removeAll(open);
@@ -147,7 +147,7 @@ final class Guards {
         return ports;
     }
 
-    /** Members too: many call each other, and themselves, at these ports. */
+    /** Includes the members, because many connect to each other and to themselves on client ports. */
     private List<NetworkPolicyPeer> clients() {
         List<NetworkPolicyPeer> peers = new ArrayList<>();
         peers.add(pods(factory.selector(Role.ALL)));

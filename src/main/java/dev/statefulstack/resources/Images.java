@@ -13,11 +13,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The images of finished objects, with those that users' edits have added. */
+/** Rewrites the images in generated objects, including those that edits added. */
 public final class Images {
     private Images() {}
 
-    /** Names each image as the cluster's nodes get it. */
+    /** Replaces each image with its name in the registry mirror. */
     public static void place(List<HasMetadata> resources, Registries registries) {
         if (registries.equals(Registries.NONE)) {
             return;
@@ -44,7 +44,7 @@ public final class Images {
         }
     }
 
-    /** An edit may have taken any part away, which is found later. */
+    /** Returns null if an edit removed part of the path; a later check reports that. */
     static @Nullable PodTemplateSpec template(HasMetadata resource) {
         if (resource instanceof StatefulSet set) {
             return set.getSpec() == null ? null : set.getSpec().getTemplate();

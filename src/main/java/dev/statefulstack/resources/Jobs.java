@@ -13,12 +13,9 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobTemplateSpec;
 import java.util.LinkedHashMap;
 
-/**
- * The Job or CronJob of each task. A Job stays when it has ended: removed, it would run again each time the manifests are
- * applied.
- */
+/** Builds the Job or CronJob of each task. A finished Job is kept, because every apply would recreate and rerun a deleted one. */
 final class Jobs {
-    /** Pauses double up to five minutes, so this waits for more than an hour: longer than members take to start. */
+    /** The back-off doubles up to five minutes, so these retries last over an hour: longer than members take to start. */
     private static final int RETRIES = 20;
 
     private final ResourceFactory factory;
@@ -47,7 +44,7 @@ final class Jobs {
         return job;
     }
 
-    /** The Jobs that a CronJob makes are objects as well, and have the user's labels. */
+    /** Adds the user's labels to the Jobs that a CronJob creates. */
     private JobTemplateSpec template(JobSpec spec) {
         JobTemplateSpec template = new JobTemplateSpec();
         if (!plan.labels().extra().isEmpty()) {

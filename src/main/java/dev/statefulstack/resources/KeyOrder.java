@@ -3,7 +3,7 @@ package dev.statefulstack.resources;
 import dev.statefulstack.tree.MapNode;
 import java.util.Comparator;
 
-/** The order of a user's keys: by name, because {@code Map.of} has another order in each JVM. */
+/** Sorts user-defined keys by name, because the iteration order of {@code Map.of} differs between JVM runs. */
 final class KeyOrder implements Comparator<MapNode.Entry> {
     static final KeyOrder INSTANCE = new KeyOrder();
 

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A field of a model class: under which name it is written, and when it is left out. */
+/** A field of a model class: its serialized name, and when it is omitted. */
 final class ModelField {
-    /** The way out of every refusal: plain maps, lists and values are all known. */
-    static final String CONVERT = "Turn the resource into plain values first: new KubernetesSerialization()"
+    /** The fix for every unsupported value: plain maps, lists and scalars are always supported. */
+    static final String CONVERT = "Convert the resource to plain values first: new KubernetesSerialization()"
             + ".convertValue(resource, GenericKubernetesResource.class).";
 
     private final Field field;
@@ -32,10 +32,10 @@ final class ModelField {
         this.leftOutIfEmpty = leftOutIfEmpty;
         this.keyed = field.getType() == Map.class;
         this.refusal =
-                problem == null ? null : describe(field) + " " + problem + ", which is not known here. " + CONVERT;
+                problem == null ? null : describe(field) + " " + problem + ", which is not supported. " + CONVERT;
     }
 
-    /** As the annotations say. */
+    /** Reads the field's Jackson annotations. */
     static ModelField byAnnotations(Field field) {
         String name = field.getName();
         boolean isProperty = false;
@@ -51,16 +51,16 @@ final class ModelField {
             } else if (annotation instanceof JsonIgnore ignore) {
                 ignored = ignore.value();
             } else if (changesOutput(annotation)) {
-                problem = "carries @" + annotation.annotationType().getSimpleName();
+                problem = "has @" + annotation.annotationType().getSimpleName();
             }
         }
         if (!isProperty && !ignored) {
-            problem = "carries no @JsonProperty";
+            problem = "has no @JsonProperty";
         }
         return new ModelField(field, name, ignored, leftOutIfEmpty, problem);
     }
 
-    /** What the annotations of nearly every field say; a test names the classes where they say something else. */
+    /** Assumes the annotations that fabric8's generator puts on almost every field. A test verifies the list of exceptions. */
     static ModelField byHabit(Field field) {
         boolean holdsMany = field.getType() == List.class || field.getType() == Map.class;
         return new ModelField(field, field.getName(), field.getName().equals("additionalProperties"), holdsMany, null);
@@ -70,20 +70,20 @@ final class ModelField {
         return key;
     }
 
-    /** Not written itself, but its map may be what the class's {@code @JsonAnyGetter} returns. */
+    /** Whether the field is not serialized itself. Its map may still be what the {@code @JsonAnyGetter} returns. */
     boolean ignored() {
         return ignored;
     }
 
-    /** Declared as a map, so that its keys are a user's names and not the fields of an object. */
+    /** Whether the field is a map, whose keys are user-defined names rather than field names. */
     boolean keyed() {
         return keyed;
     }
 
     /**
-     * The value to write, or null where Jackson leaves the field out.
+     * Returns the value to write, or null if Jackson omits the field.
      *
-     * @throws Refusal if there is a value, and Jackson would write it by a rule that is not known here
+     * @throws Refusal if the field has a value and an unsupported Jackson annotation
      */
     @Nullable
     Object read(Object object) {
@@ -121,11 +121,11 @@ final class ModelField {
         if (include.value() == JsonInclude.Include.NON_NULL || include.value() == JsonInclude.Include.NON_EMPTY) {
             return include.value() == JsonInclude.Include.NON_EMPTY;
         }
-        throw new Refusal(describe(field) + " carries @JsonInclude(" + include.value() + "), which is not known here. "
+        throw new Refusal(describe(field) + " has @JsonInclude(" + include.value() + "), which is not supported. "
                 + CONVERT);
     }
 
-    /** All of Jackson's annotations may, save the one for reading. */
+    /** Any Jackson annotation except {@code JsonDeserialize} can change the output. */
     private static boolean changesOutput(Annotation annotation) {
         String name = annotation.annotationType().getName();
         return (name.startsWith("com.fasterxml.jackson.") || name.startsWith("tools.jackson."))

@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What fields Kubernetes' own resources have, and of which types: what fabric8's classes say, for those who read YAML. */
+/** The field names and types of built-in Kubernetes resources, read from fabric8's classes, for validating YAML. */
 public final class ModelSchema {
     private static final String MODEL = "io.fabric8.kubernetes.api.model.";
 
-    /** What may stand in a field. */
+    /** The type of a field's value. */
     public enum Shape {
         TEXT,
         INTEGER,
         NUMBER,
         BOOLEAN,
         INTEGER_OR_TEXT,
-        /** A text or a number. */
+        /** A string or a number. */
         QUANTITY,
         LIST,
-        /** A map whose keys are a user's names. */
+        /** A map with user-defined keys. */
         MAP,
         OBJECT,
-        /** Nothing is known. */
+        /** An unknown type. */
         ANY
     }
 
@@ -52,20 +52,20 @@ public final class ModelSchema {
         this.content = content;
     }
 
-    /** The resource's schema, or null for a kind that is not known here. */
+    /** Returns the resource's schema, or null for an unknown kind. */
     public static @Nullable ModelSchema of(String apiVersion, String kind) {
-        String room = room(apiVersion);
-        if (room == null || kind.isEmpty() || !Character.isUpperCase(kind.charAt(0))) {
+        String subpackage = room(apiVersion);
+        if (subpackage == null || kind.isEmpty() || !Character.isUpperCase(kind.charAt(0))) {
             return null;
         }
         try {
-            return CLASSES.get(Class.forName(MODEL + room + kind, false, ModelSchema.class.getClassLoader()));
+            return CLASSES.get(Class.forName(MODEL + subpackage + kind, false, ModelSchema.class.getClassLoader()));
         } catch (ClassNotFoundException | LinkageError e) {
             return null;
         }
     }
 
-    /** The package of fabric8's classes for an API version; null where none is used here. */
+    /** Returns fabric8's subpackage for an API version, or null if it is not supported. */
     private static @Nullable String room(String apiVersion) {
         return switch (apiVersion) {
             case "v1" -> "";
@@ -86,7 +86,7 @@ public final class ModelSchema {
         return shape;
     }
 
-    /** The names of an object's fields with what may stand in them; empty for everything else. */
+    /** Returns an object's fields with their schemas; empty for any other shape. */
     public Map<String, ModelSchema> fields() {
         Map<String, ModelSchema> found = fields;
         if (found == null) {
@@ -104,7 +104,7 @@ public final class ModelSchema {
         return found;
     }
 
-    /** What may stand in the items of a list and behind the keys of a map. */
+    /** Returns the schema of a list's items or a map's values. */
     public ModelSchema content() {
         return content == null ? UNKNOWN : of(content);
     }
@@ -147,7 +147,7 @@ public final class ModelSchema {
         return known ? CLASSES.get(type) : UNKNOWN;
     }
 
-    /** Classes that hold whatever somebody puts into them, or a text of their own form. */
+    /** Matches classes with free-form content or a custom string format. */
     private static boolean isFree(Class<?> type) {
         return switch (type.getSimpleName()) {
             case "FieldsV1",

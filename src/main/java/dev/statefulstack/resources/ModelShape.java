@@ -19,20 +19,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the objects of one model class are written: their fields in order, and their additional properties.
+ * How one model class is serialized: its fields in order, and its additional properties.
  *
- * <p>A cold JVM pays for three things here more than for the walk itself, so they are done only where they are needed.
- * To list a class's methods loads every builder that they return; to read its own annotations loads Jackson; to
- * read those of its fields makes the JDK generate proxy classes. What fabric8's classes say in these places was
- * compared with what is done here, class by class, in ModelWalkerModelTest; other classes are refused.
+ * <p>In a cold JVM, three kinds of reflection cost more than the walk itself, so they are avoided where possible. Listing a class's
+ * methods loads every builder that they return, reading its annotations loads Jackson, and reading its fields' annotations generates
+ * proxy classes. ModelWalkerModelTest verifies these shortcuts against every fabric8 class. Other classes are rejected.
  */
 final class ModelShape {
     private static final String MODEL = "io.fabric8.kubernetes.api.model.";
 
-    /** The release for which {@link #IRREGULAR} is complete. With another one the annotations of all fields are read. */
+    /** Whether fabric8 is the release for which {@link #IRREGULAR} is complete. Otherwise, the annotations of all fields are read. */
     static final boolean KNOWN_RELEASE = isKnownRelease();
 
-    /** The classes with a field that is not written by the habit of fabric8's generator. */
+    /** The classes with a field that deviates from the convention of fabric8's generator. */
     private static final Set<String> IRREGULAR = new HashSet<>(List.of(
             "AuthInfo",
             "Cluster",
@@ -57,11 +56,11 @@ final class ModelShape {
             "resource.v1beta2.CapacityRequestPolicy",
             "resource.v1beta2.DeviceAttribute"));
 
-    /** How the walker takes an object. */
+    /** How the walker treats an object. */
     enum Form {
         LIST,
         MAP,
-        /** By a rule of its own. */
+        /** With a custom serializer. */
         SPECIAL,
         FIELDS
     }
@@ -124,7 +123,7 @@ final class ModelShape {
         return SHAPES.get(type);
     }
 
-    /** Whether the model is packed with this class, or its jar has the name of the release: to open the jar takes longer. */
+    /** Returns whether the model is in this class's jar, or in a jar named after the known release. Opening the jar would be slower. */
     private static boolean isKnownRelease() {
         CodeSource model = Quantity.class.getProtectionDomain().getCodeSource();
         CodeSource own = ModelShape.class.getProtectionDomain().getCodeSource();
@@ -149,7 +148,7 @@ final class ModelShape {
         return form;
     }
 
-    /** In the order in which they are written; ignored ones stand among them. */
+    /** Returns the fields in output order, including ignored ones. */
     ModelField[] fields() {
         return fields;
     }
@@ -187,10 +186,10 @@ final class ModelShape {
         if (!name.startsWith(MODEL)) {
             throw new Refusal(
                     name + " is neither a plain value (String, Boolean, number, List, Map) nor one of fabric8's"
-                            + " own classes, and only theirs are known here. " + ModelField.CONVERT);
+                            + " model classes, so it is not supported. " + ModelField.CONVERT);
         }
         if (type.getSimpleName().startsWith("JSONSchemaPropsOr")) {
-            throw new Refusal(name + " is written by a Jackson serializer of its own. " + ModelField.CONVERT);
+            throw new Refusal(name + " has a custom Jackson serializer. " + ModelField.CONVERT);
         }
     }
 }

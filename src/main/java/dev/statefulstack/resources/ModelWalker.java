@@ -22,10 +22,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From fabric8's objects to the tree: the content that fabric8's Jackson mapper would write, in an order that depends on
- * nothing but the content.
+ * Converts fabric8 objects to document trees. The content matches fabric8's Jackson mapper, and the order is deterministic.
  *
- * <p>Jackson itself is not used, because loading it is most of what a cold start with fabric8 costs.
+ * <p>Jackson is not used, because loading it would dominate the startup time.
  */
 public final class ModelWalker {
     /** Deeper than any manifest; Jackson stops at the same depth (StreamWriteConstraints). */
@@ -38,17 +37,16 @@ public final class ModelWalker {
     private ModelWalker() {}
 
     /**
-     * Writes {@code resource} to a tree.
+     * Converts {@code resource} to a tree.
      *
-     * <p>Fields stand in kyaml's order ({@code apiVersion, kind, metadata, spec}, {@code name} first in list items),
-     * additional properties among them. So do the keys of maps inside of free-form values, such as the spec of a
-     * {@link io.fabric8.kubernetes.api.model.GenericKubernetesResource}. The keys of maps that hold a user's names
-     * (labels, annotations, data, requests and the like) are sorted.
+     * <p>Fields and additional properties are in kyaml's order ({@code apiVersion, kind, metadata, spec}, and {@code name} first in list
+     * items). So are the keys in free-form values, such as the spec of a
+     * {@link io.fabric8.kubernetes.api.model.GenericKubernetesResource}. User-defined keys (labels, annotations, data, requests) are
+     * sorted by name.
      *
      * @param resource an object of a class in {@code io.fabric8.kubernetes.api.model}
-     * @throws IllegalArgumentException if Jackson would write some part by a rule that is not known here, if an
-     *     additional property stands beside the field of the same name, or if a value has no place in a manifest. The
-     *     message names the resource, the path in it, the class and what to do.
+     * @throws IllegalArgumentException if a part needs an unsupported Jackson feature, if an additional property duplicates a field, or if
+     *     a value is not valid in a manifest. The message names the resource, the path, the class and the fix.
      */
     public static MapNode walk(Object resource) {
         Objects.requireNonNull(resource, "resource");
@@ -56,7 +54,7 @@ public final class ModelWalker {
             if (value(resource, 0) instanceof MapNode map) {
                 return map;
             }
-            throw new Refusal(resource.getClass().getName() + " is a single value. Pass the object that holds it.");
+            throw new Refusal(resource.getClass().getName() + " is a single value. Pass the object that contains it.");
         } catch (Refusal refusal) {
             throw new IllegalArgumentException(message(resource, refusal), refusal);
         }
@@ -78,7 +76,7 @@ public final class ModelWalker {
         if (depth > MAX_DEPTH) {
             throw new Refusal("There are more than " + MAX_DEPTH + " levels. Look for an object that contains itself.");
         }
-        // To ask an object of the model whether it is a list or a map means to go through all its interfaces.
+        // instanceof List or Map would scan all interfaces of a model class, so the form is cached per class.
         ModelShape shape = ModelShape.of(value.getClass());
         if (shape.form() == ModelShape.Form.FIELDS) {
             return object(value, shape, depth + 1);
@@ -92,7 +90,7 @@ public final class ModelWalker {
         return special(value, depth);
     }
 
-    /** The classes with a serializer of their own, as far as they are known. */
+    /** Converts the supported classes that have a custom serializer. */
     private static Node special(Object value, int depth) {
         if (value instanceof Quantity quantity) {
             return ScalarNode.string(quantity.toString());
@@ -141,8 +139,8 @@ public final class ModelWalker {
         for (MapNode.Entry entry : additional.entries()) {
             String key = entry.key().text();
             if (typed.get(key) != null) {
-                // Jackson lets the additional one win and says nothing.
-                throw new Refusal("An additional property stands beside the field of the same name in " + type.getName()
+                // Jackson would silently use the additional property.
+                throw new Refusal("An additional property has the same name as a field of " + type.getName()
                                 + ", and both are set. Remove one of them.")
                         .in(key);
             }
@@ -157,7 +155,7 @@ public final class ModelWalker {
         int size = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             if (!(entry.getKey() instanceof String key)) {
-                throw new Refusal("The map has a key that is no String: " + entry.getKey() + ". Use Strings as keys.");
+                throw new Refusal("The map has a key that is not a String: " + entry.getKey() + ". Use Strings as keys.");
             }
             try {
                 entries[size++] = new MapNode.Entry(key, value(entry.getValue(), depth));
@@ -191,7 +189,7 @@ public final class ModelWalker {
         }
         if (number instanceof Double || number instanceof Float) {
             if (!Double.isFinite(number.doubleValue())) {
-                throw new Refusal(number + " is no number that JSON knows. Use a finite one.");
+                throw new Refusal(number + " is not a valid JSON number. Use a finite one.");
             }
             return decimal(number.toString());
         }
@@ -200,14 +198,14 @@ public final class ModelWalker {
             return text.indexOf('.') < 0 && text.indexOf('E') < 0 ? integer(number) : decimal(text);
         }
         throw new Refusal(
-                number.getClass().getName() + " is a number of an unknown class. Use Integer, Long or Double.");
+                number.getClass().getName() + " is an unsupported number type. Use Integer, Long or Double.");
     }
 
     private static ScalarNode integer(Number number) {
         return new ScalarNode(ScalarNode.Kind.INTEGER, number.toString(), Position.NONE);
     }
 
-    /** YAML 1.1 takes {@code 1E5} and {@code 1.0E5} for text: it wants a point, and a sign in the exponent. */
+    /** YAML 1.1 reads {@code 1E5} and {@code 1.0E5} as strings: a float needs a decimal point and a signed exponent. */
     private static ScalarNode decimal(String text) {
         int e = text.indexOf('E');
         if (e >= 0) {
@@ -222,7 +220,7 @@ public final class ModelWalker {
 
     private static ScalarNode microTime(MicroTime microTime) {
         if (microTime.getTime() == null) {
-            throw new Refusal("The MicroTime has no time. Set one, or leave the MicroTime out.");
+            throw new Refusal("The MicroTime has no time. Set one, or remove the MicroTime.");
         }
         return ScalarNode.string(microTime.getTime());
     }

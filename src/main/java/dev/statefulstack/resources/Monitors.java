@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The objects of a monitor. ServiceMonitor and PrometheusRule are plain values: their kinds belong to the operator of Prometheus, not to
- * Kubernetes. Source: prometheus-operator, monitoring.coreos.com/v1.
+ * Builds the monitoring objects. ServiceMonitor and PrometheusRule are generic resources, because they are custom resources of the
+ * Prometheus Operator. Source: prometheus-operator, monitoring.coreos.com/v1.
  */
 final class Monitors {
     private final ResourceFactory factory;
@@ -66,7 +66,7 @@ final class Monitors {
 
     private Map<String, Object> scrapes(Monitor monitor) {
         Map<String, Object> spec = new LinkedHashMap<>();
-        // Otherwise the job would be called like the Service, and another one for each group of members.
+        // Otherwise the job label would be the Service name, which differs for each group of members.
         spec.put("jobLabel", Labels.STACK);
         spec.put("selector", selector());
         List<Object> endpoints = new ArrayList<>();
@@ -83,7 +83,7 @@ final class Monitors {
         return spec;
     }
 
-    /** Each member stands behind one Service that is labelled so; through others it would be counted twice. */
+    /** Exactly one Service per member has these labels, so no member is scraped twice. */
     private Map<String, Object> selector() {
         Map<String, Object> labels = new LinkedHashMap<>();
         labels.put(Labels.SCRAPE, "true");

@@ -43,11 +43,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The pods of groups and tasks, within the {@code restricted} Pod Security Standard. */
+/** Builds the pods of groups and tasks. They meet the {@code restricted} Pod Security Standard. */
 final class Pods {
     private static final String ZONE = "topology.kubernetes.io/zone";
 
-    /** Where a directory is mounted while it is filled. */
+    /** Where an init container mounts the volume that it fills. */
     private static final String SEED = "/copy";
 
     private final ResourceFactory factory;
@@ -82,7 +82,7 @@ final class Pods {
         return new PodTemplateSpec(metadata, pod);
     }
 
-    /** It is ready whatever the members say: that they say nothing is a metric too. */
+    /** The exporter stays ready when members do not respond, because that is a metric too. */
     PodTemplateSpec template(Exporter exporter) {
         PodTemplateSpec template = template(exporter.pod());
         List<Port> ports = List.of(exporter.port());
@@ -96,7 +96,7 @@ final class Pods {
     private PodSpec spec(Container container, Storage storage, @Nullable String zone) {
         PodSpec pod = new PodSpec();
         pod.setAutomountServiceAccountToken(false);
-        // A client Service injects variables such as KAFKA_PORT=tcp://..., which images take for configuration.
+        // Service links inject variables such as KAFKA_PORT=tcp://..., which images mistake for configuration.
         pod.setEnableServiceLinks(false);
         pod.setSecurityContext(security(container.security().user(), plan.site().givesUsers()));
         place(pod, zone);
@@ -104,7 +104,7 @@ final class Pods {
         return pod;
     }
 
-    /** @param given whether the cluster adds a user and a group of its own, and refuses any other */
+    /** @param given whether the cluster assigns the user and group IDs, and rejects others */
     private static PodSecurityContext security(@Nullable Long user, boolean given) {
         PodSecurityContext security = new PodSecurityContext();
         security.setRunAsNonRoot(true);
@@ -157,7 +157,7 @@ final class Pods {
         return toleration;
     }
 
-    /** Members on different nodes where there is room, and over zones as the user wants it. */
+    /** Spreads members across nodes if possible, and across zones as configured. */
     private List<TopologySpreadConstraint> spread(Group group) {
         List<TopologySpreadConstraint> constraints = new ArrayList<>();
         Role role = together(group);
@@ -171,7 +171,7 @@ final class Pods {
         return constraints;
     }
 
-    /** The members that should not fail together: those under one guard, of which the group may be a part only. */
+    /** Returns the members that should not fail together: those that share a PodDisruptionBudget, which can span groups. */
     private Role together(Group group) {
         for (Safeguards guard : plan.parts().guards()) {
             if (guard.role().covers(group.identity().role())) {
@@ -201,7 +201,7 @@ final class Pods {
         return container;
     }
 
-    /** A probe whose failure ends the container, with a grace of its own where that differs. */
+    /** Sets the probe-level grace period of a startup or liveness probe, if it differs from the pod's. */
     private static io.fabric8.kubernetes.api.model.@Nullable Probe killing(
             io.fabric8.kubernetes.api.model.@Nullable Probe probe, Group group) {
         Lifecycle.Stop stop = group.lifecycle().stop();
@@ -222,17 +222,17 @@ final class Pods {
         return container;
     }
 
-    /** What all containers of a pod have in common, those that only prepare it too. */
+    /** Creates the base of every container, including init containers. */
     private static io.fabric8.kubernetes.api.model.Container container(String name, String image) {
         io.fabric8.kubernetes.api.model.Container container = new io.fabric8.kubernetes.api.model.Container();
         container.setName(name);
         container.setImage(image);
-        // Servers write no file for Kubernetes. So the status of the pod keeps the end of the log of one that failed.
+        // Servers write no termination message file, so let the pod status keep the end of a failed container's log.
         container.setTerminationMessagePolicy("FallbackToLogsOnError");
         return container;
     }
 
-    /** One container for each directory that begins with what an image has: the member's own, or another. */
+    /** Returns the init containers that fill volumes from images and Secrets. */
     private static List<io.fabric8.kubernetes.api.model.Container> copies(Group group) {
         List<io.fabric8.kubernetes.api.model.Container> copies = new ArrayList<>();
         for (Storage.Scratch scratch : group.storage().scratch()) {
@@ -241,7 +241,7 @@ final class Pods {
             }
         }
         for (Storage.Copy copy : group.storage().copies()) {
-            // Not -R: what a symbolic link leads to is wanted.
+            // Without -R, cp follows symbolic links.
             copies.add(copy(group, copy.name(), copy.image(), "cp", "-f", copy.file()));
         }
         List<Storage.Files> secrets = group.storage().files(Storage.Files.Source.PRIVATE_SECRET);
@@ -256,11 +256,11 @@ final class Pods {
     }
 
     private static io.fabric8.kubernetes.api.model.Container copy(Group group, Storage.Scratch scratch) {
-        // Not -a: the volume's own directory belongs to root, so nobody else may set its mode and times.
+        // Not -a: root owns the volume's top directory, so other users cannot set its mode and times.
         io.fabric8.kubernetes.api.model.Container copy =
                 copy(group, scratch.name(), group.container().image(), "cp", "-Rf", scratch.mountPath() + "/.");
         if (!scratch.additions().isEmpty()) {
-            // One script, because a second run must begin with the files of the image again.
+            // One script, so that a rerun starts from the image's files again.
             StringBuilder script = new StringBuilder(String.join(" ", copy.getCommand())).append('\n');
             scratch.additions()
                     .forEach((file, text) -> script.append("cat >>" + SEED + "/" + file + " <<'END'\n")
@@ -271,7 +271,7 @@ final class Pods {
         return copy;
     }
 
-    /** The copies belong to the user that makes them. A second run replaces them, though they are read-only. */
+    /** The container's user owns the copies. On a rerun, install replaces them even though they are read-only. */
     private static io.fabric8.kubernetes.api.model.Container copy(Group group, List<Storage.Files> secrets) {
         List<String> command = new ArrayList<>(List.of("install", "-m", "0400"));
         for (Storage.Files secret : secrets) {
@@ -283,7 +283,7 @@ final class Pods {
         return copy;
     }
 
-    /** After the copies, because it lies beside them. Without the member's variables, which are for the server. */
+    /** Runs after the copies, because it writes next to them. It does not get the server's environment variables. */
     private static io.fabric8.kubernetes.api.model.Container keystore(
             Container member, Storage storage, Storage.Keystore keystore) {
         Container.Step step = new Container.Step("make-keystore", null, keystore.command());
@@ -293,7 +293,7 @@ final class Pods {
         return made;
     }
 
-    /** With -f: a second run meets the files of the first, which may be read-only. */
+    /** Callers pass -f to cp, because a rerun finds the previous files, which may be read-only. */
     private static io.fabric8.kubernetes.api.model.Container copy(
             Group group, String volume, String image, String... command) {
         io.fabric8.kubernetes.api.model.Container copy = container("copy-" + volume, image);
@@ -360,7 +360,7 @@ final class Pods {
             source.setConfigMapKeyRef(
                     new ConfigMapKeySelector(config.key(), config.configMap(), config.optional() ? true : null));
         } else {
-            throw new IllegalStateException(wanted + " has not become text");
+            throw new IllegalStateException(wanted + " was not resolved to a string");
         }
         return source;
     }
@@ -374,7 +374,7 @@ final class Pods {
         };
     }
 
-    /** What the scratch directories may take of the node's disk. A pod that takes more than it requests is evicted first. */
+    /** Returns the ephemeral storage that the volumes can use. A pod that exceeds its request is evicted first. */
     private static long scratch(Storage storage) {
         long bytes = 0;
         for (Storage.Scratch scratch : storage.scratch()) {

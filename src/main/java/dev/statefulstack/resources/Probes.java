@@ -41,7 +41,7 @@ final class Probes {
         return probe;
     }
 
-    /** A gRPC probe takes a number only. */
+    /** A gRPC probe does not accept a port name. */
     private static int number(String name, List<Port> ports) {
         for (Port port : ports) {
             if (port.name().equals(name)) {

@@ -1,13 +1,13 @@
 package dev.statefulstack.resources;
 
-/** A value that can't be written, on its way up to the resource; each level adds its step to the path. */
+/** Reports a value that cannot be serialized. As it propagates, each level prepends its segment to the path. */
 final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String what;
     private String path = "";
 
-    /** @param what the problem and what to do about it, in whole sentences */
+    /** @param what the problem and its fix, in complete sentences */
     Refusal(String what) {
         super(what);
         this.what = what;
@@ -27,7 +27,7 @@ final class Refusal extends RuntimeException {
         return what;
     }
 
-    /** {@code spec.ports[0].name}; empty when the resource itself is refused. */
+    /** Returns a path such as {@code spec.ports[0].name}; empty for the resource itself. */
     String path() {
         return path.startsWith(".") ? path.substring(1) : path;
     }

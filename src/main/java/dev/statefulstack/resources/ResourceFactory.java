@@ -18,11 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Turns a plan into Kubernetes objects, in the order in which a reader wants them: what pods read, then names, then what
- * runs, then what guards it.
+ * Converts a plan to Kubernetes objects, in reading order: configuration, Services, workloads, then policies.
  *
- * <p>Objects are made with constructors and setters: fabric8's nested builders cost about a hundred times as much, and
- * this is the path that every run takes.
+ * <p>It uses constructors and setters, because fabric8's nested builders are about a hundred times slower and every run takes this path.
  */
 public final class ResourceFactory {
     private final Plan plan;
@@ -31,7 +29,7 @@ public final class ResourceFactory {
         this.plan = plan;
     }
 
-    /** Fresh objects, which the caller may change. */
+    /** Returns new objects, which the caller may modify. */
     public static List<HasMetadata> build(Plan plan) {
         return new ResourceFactory(plan).build();
     }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/** The Service of each access. */
+/** Builds the Services. */
 final class Services {
     private final ResourceFactory factory;
     private final Plan plan;
@@ -27,17 +27,17 @@ final class Services {
         switch (access.kind()) {
             case MEMBERS -> {
                 spec.setClusterIP("None");
-                // Members look each other up before any of them is ready; DNS would have no names for them otherwise.
+                // Members must resolve each other before any of them is ready.
                 spec.setPublishNotReadyAddresses(true);
             }
             case BACKENDS -> spec.setClusterIP("None");
             case CLIENTS -> spec.setType("ClusterIP");
             case OUTSIDE -> {
-                // The type follows from the way in.
+                // The type is set below, from the external access.
             }
         }
         if (Labels.PRIMARY.equals(access.role().labels().get(Labels.STATE))) {
-            // All pods of a node that loses the API server count as not ready, also a primary that works and stays one.
+            // If a node loses the API server, all its pods become unready, including a primary that still works.
             spec.setPublishNotReadyAddresses(true);
         }
         spec.setSelector(new LinkedHashMap<>(plan.labels().selector(access.role())));
@@ -73,7 +73,7 @@ final class Services {
         service.getMetadata().getAnnotations().putAll(outside.annotations());
     }
 
-    /** The target is the same number: without a proxy (headless) clients use what they looked up. */
+    /** The target port has the same number, because clients of a headless Service connect to pods directly. */
     private static ServicePort port(Port port) {
         ServicePort servicePort = new ServicePort();
         servicePort.setName(port.name());

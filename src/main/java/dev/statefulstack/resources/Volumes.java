@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The volumes of a pod and where its container finds them. Claims make their volumes themselves. */
+/** Builds a pod's volumes and volume mounts. The StatefulSet controller adds the volumes of PVCs. */
 final class Volumes {
     /** The volume with the Secrets that only init containers see. */
     private static final String SECRETS = "secrets";
@@ -86,7 +86,7 @@ final class Volumes {
         return mount;
     }
 
-    /** Copies have the names of their files already. */
+    /** Projects each key under the file name that its copy will have. */
     private static List<VolumeProjection> secrets(Storage storage) {
         List<VolumeProjection> sources = new ArrayList<>();
         for (Storage.Files files : storage.files(Source.PRIVATE_SECRET)) {
@@ -137,7 +137,7 @@ final class Volumes {
             SecretVolumeSource secret = new SecretVolumeSource();
             secret.setSecretName(files.object());
             if (files.key() != null) {
-                // The others may be private, such as the server's own key.
+                // The other keys may be private, such as the server's TLS key.
                 secret.setItems(only(files.key(), files.key()));
             }
             volume.setSecret(secret);

@@ -90,7 +90,7 @@ final class Workloads {
         spec.setReplicas(identity.replicas());
         spec.setSelector(factory.selector(identity.role()));
         spec.setMinReadySeconds(group.lifecycle().minReady());
-        // As many addresses stay in DNS as there are replicas.
+        // With maxUnavailable 0, DNS always has at least as many addresses as replicas.
         spec.setStrategy(new DeploymentStrategy(
                 new RollingUpdateDeployment(new IntOrString("25%"), new IntOrString(0)), "RollingUpdate"));
         spec.setTemplate(template(group));
@@ -123,7 +123,7 @@ final class Workloads {
         return new StatefulSetUpdateStrategy(all, "RollingUpdate");
     }
 
-    /** Without the stack's labels: they may change with a release, and a claim template may not. */
+    /** Omits the stack's labels: they can change, but a volumeClaimTemplate is immutable. */
     private static PersistentVolumeClaim claim(Storage.Claim claim) {
         ObjectMeta metadata = new ObjectMeta();
         metadata.setName(claim.name());

@@ -1,4 +1,4 @@
-/** Plan to Kubernetes objects, and those objects to the tree. Names no system. */
+/** Converts a plan to Kubernetes objects, and those objects to document trees. It depends on no system. */
 @NullMarked
 package dev.statefulstack.resources;
 

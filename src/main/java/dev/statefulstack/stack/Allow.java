@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Rules that the user silenced, each with a reason. */
+/** Validates and applies the user's {@code .allow} calls. */
 final class Allow {
     private static final Rule UNKNOWN =
             Rule.fatal("allow-unknown-rule", "the id does not match any rule, so nothing is silenced", "statefulstack");
@@ -20,10 +20,10 @@ final class Allow {
             "statefulstack");
     private static final Rule IMPOSSIBLE = Rule.fatal(
             "allow-impossible",
-            "this rule cannot be silenced, because no useful manifest can be written in spite of it",
+            "this rule cannot be silenced, because no usable manifest can be generated while it is violated",
             "statefulstack");
     private static final Rule WITHOUT_REASON = Rule.fatal(
-            "allow-without-reason", "the next reader must know why the rule does not apply here", "statefulstack");
+            "allow-without-reason", "reviewers need to know why the rule does not apply here", "statefulstack");
 
     private Allow() {}
 
@@ -31,7 +31,7 @@ final class Allow {
         return !settings.options().all(Common.ALLOW).isEmpty();
     }
 
-    /** Looks at the calls of {@code .allow} themselves. */
+    /** Validates the {@code .allow} calls. */
     static void check(Settings settings, List<Rule> known, Report report) {
         Map<String, Rule> byId = new HashMap<>();
         for (Rule rule : known) {
@@ -42,7 +42,7 @@ final class Allow {
             Rule rule = byId.get(entry.key());
             if (rule == null && Rule.RETIRED.contains(entry.key())) {
                 report.add(
-                        settings.finding(RETIRED, allow, "the rule '" + entry.key() + "' is gone", "remove the call"));
+                        settings.finding(RETIRED, allow, "the rule '" + entry.key() + "' was removed", "remove the call"));
             } else if (rule == null) {
                 report.add(settings.finding(
                         UNKNOWN,
@@ -54,20 +54,20 @@ final class Allow {
                 report.add(settings.finding(
                         IMPOSSIBLE,
                         allow,
-                        "'" + rule.id() + "' is about a value that nothing can be computed from",
-                        "remove the call and fix what the finding names"));
+                        "'" + rule.id() + "' reports a value that prevents generating manifests",
+                        "remove the call and fix the finding"));
             }
             if (entry.value().isBlank()) {
                 report.add(settings.finding(
                         WITHOUT_REASON,
                         allow,
                         "the reason is empty",
-                        ".allow(\"" + entry.key() + "\", \"why it is right here\")"));
+                        ".allow(\"" + entry.key() + "\", \"why this is acceptable\")"));
             }
         }
     }
 
-    /** The findings that are left. */
+    /** Returns the findings that are not silenced. */
     static List<Finding> filter(Settings settings, List<Finding> findings) {
         List<KeyValue> allowed = settings.options().values(Common.ALLOW);
         if (allowed.isEmpty()) {

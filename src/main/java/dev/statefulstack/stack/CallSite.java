@@ -8,16 +8,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The line of the user's code that said something. It goes into findings and never into manifests.
+ * The source location of a user's call. It appears in findings, never in manifests.
  *
- * <p>Only the frame is kept; its file and line are looked up when a finding is made.
+ * <p>Only the stack frame is stored; its file and line are resolved when a finding needs them.
  */
 final class CallSite {
-    /** To leave the frames of reflection out, the JDK looks at the name of each class on the way; here few are passed. */
+    /** Hiding reflection frames makes the JDK check every frame's class name. Showing them is faster, because few frames are walked. */
     private static final StackWalker WALKER = StackWalker.getInstance(
             EnumSet.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_REFLECT_FRAMES));
 
-    /** A class and a loop where two lambdas and a stream would be shorter: every start pays for linking them. */
+    /** An anonymous class and a loop, because linking lambdas and streams would slow down every start. */
     private static final Function<Stream<StackFrame>, @Nullable StackFrame> USER = new Function<>() {
         @Override
         public @Nullable StackFrame apply(Stream<StackFrame> frames) {
@@ -32,10 +32,10 @@ final class CallSite {
         }
     };
 
-    /** The room may not use the factory's class, and the factory's frame is never the user's. */
+    /** A name instead of a class literal, because this package must not depend on the root package. */
     private static final String FACTORY = "dev.statefulstack.StatefulStack";
 
-    /** The package of everything that is typed into jshell or evaluated by it. */
+    /** The package of the classes that jshell generates. */
     private static final String JSHELL = "REPL.";
 
     private final @Nullable StackFrame frame;
@@ -63,7 +63,7 @@ final class CallSite {
                 || name.startsWith("jdk.internal.reflect.");
     }
 
-    /** False in scripts, whose runner knows the line better. */
+    /** Returns false in scripts, where the script runner supplies the line. */
     boolean isKnown() {
         return frame != null && !frame.getClassName().startsWith(JSHELL);
     }

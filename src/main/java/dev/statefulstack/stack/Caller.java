@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A stack or a custom object that has the address of a Service.
+ * A stack or a custom object that references the address of a Service.
  *
- * @param title for findings
- * @param origin the user's line; empty where it is not known
- * @param pods the labels of the pods that may connect; none where they are not known, as for a custom resource
- * @param ports those behind the address; none where it has no port
+ * @param title its name in findings
+ * @param origin its source location; empty if unknown
+ * @param pods the labels of its pods; empty if unknown, as for a custom resource
+ * @param ports the ports in the address; empty if it has none
  */
 record Caller(String title, String origin, String namespace, List<Map<String, String>> pods, Set<String> ports) {
-    /** The custom objects by the Services that they name. A ConfigMap stands for the workloads that read it. */
+    /** Groups custom objects by the Services that they reference. A ConfigMap or Secret is replaced by the workloads that read it. */
     static Map<ServiceName, List<Caller>> byService(List<Document> documents) {
         Map<String, List<Document>> readers = new HashMap<>();
         for (Workload workload : Workload.in(documents)) {

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 
-/** What must exist before the first apply, as a text to work through. */
+/** Formats the prerequisites of the first apply as a checklist. */
 public final class Checklist {
     private static final String INTRODUCTION = """
-            Before the first apply. A command creates what is missing, or shows whether it is there.
-            Write a value of your own in place of each <...>, in single quotes.
+            Prerequisites for the first apply. Each command creates the item, or checks that it exists.
+            Replace each <...> with your value, in single quotes.
             """;
 
     private static final int MOST_NAMES = 5;
@@ -24,9 +24,9 @@ public final class Checklist {
     private Checklist() {}
 
     /**
-     * The requirements of some environments, by their names. What several need alike stands there once.
+     * Formats the requirements of several environments, given by environment name. Identical requirements are listed once.
      *
-     * @return empty where nothing is needed
+     * @return an empty string if there are no requirements
      */
     public static String text(Map<String, List<Requirement>> environments) {
         Map<List<Object>, Requirement.Joined> all = new LinkedHashMap<>();
@@ -59,7 +59,7 @@ public final class Checklist {
     /** One requirement in several lines, without a final newline. */
     static String entry(Requirement requirement) {
         StringBuilder text = new StringBuilder(title(requirement));
-        // The name may say it already.
+        // Omit the stack name if it only repeats the requirement's name.
         if (!requirement.stacks().isEmpty()
                 && requirement.kind() != Kind.NAMESPACE
                 && !requirement.stacks().equals(Collections.singleton(requirement.name()))) {
@@ -71,7 +71,7 @@ public final class Checklist {
                         text.append(INDENTED).append(key).append(": ").append(holds));
         text.append(INDENTED).append(command(requirement));
         if (requirement.value().equals(Requirement.TLS)) {
-            text.append(INDENTED).append("or let cert-manager make it: .certificateFrom(Issuer.named(\"...\"))");
+            text.append(INDENTED).append("or issue it with cert-manager: .certificateFrom(Issuer.named(\"...\"))");
         }
         return text.toString();
     }
@@ -88,19 +88,19 @@ public final class Checklist {
         String value = requirement.value();
         return switch (requirement.kind()) {
             case KUBERNETES -> "Kubernetes " + value + " or later";
-            case OPEN_SHIFT -> "OpenShift, which gives pods their users and groups";
+            case OPEN_SHIFT -> "OpenShift, which assigns the pods' user and group IDs";
             case REGISTRY -> "the images in the registry " + name;
             case NETWORK_POLICIES -> "a network plugin that enforces NetworkPolicies, such as Calico or Cilium";
-            case CUSTOM_RESOURCE -> operator(value) + ", which brings the kind " + name;
+            case CUSTOM_RESOURCE -> operator(value) + ", which installs the " + name + " CRD";
             case NODE_SETTING -> name + " of at least " + value + " on each node";
             case NODE_LABEL -> "nodes with the label " + name + (value.isEmpty() ? "" : "=" + value);
-            case STORAGE_CLASS -> name.isEmpty() ? "a default storage class" : "the storage class " + name;
-            case PERSISTENT_VOLUMES -> "a volume of " + value + " without a class for each pod";
-            case PRIORITY_CLASS -> "the priority class " + name;
+            case STORAGE_CLASS -> name.isEmpty() ? "a default StorageClass" : "the StorageClass " + name;
+            case PERSISTENT_VOLUMES -> "a PersistentVolume of " + value + " without a StorageClass for each pod";
+            case PRIORITY_CLASS -> "the PriorityClass " + name;
             case CLUSTER_ISSUER -> "the ClusterIssuer " + name;
             case NAMESPACE -> "the namespace " + name;
             case ISSUER -> "the Issuer " + name;
-            case SERVICE_ACCOUNT -> "the service account " + name;
+            case SERVICE_ACCOUNT -> "the ServiceAccount " + name;
             case CONFIG_MAP -> "the ConfigMap " + name;
             case SECRET -> "the Secret " + name;
         };
@@ -109,8 +109,8 @@ public final class Checklist {
     private static String operator(String apiVersion) {
         return switch (group(apiVersion)) {
             case "cert-manager.io" -> "cert-manager";
-            case "monitoring.coreos.com" -> "the operator of Prometheus";
-            default -> "what serves " + apiVersion;
+            case "monitoring.coreos.com" -> "the Prometheus Operator";
+            default -> "the operator for " + apiVersion;
         };
     }
 
@@ -128,7 +128,7 @@ public final class Checklist {
             case REGISTRY -> "statefulstack images --pairs   # each image, and where to copy it";
             case NETWORK_POLICIES -> "kubectl get daemonsets --all-namespaces";
             case CUSTOM_RESOURCE -> "kubectl api-resources --api-group=" + group(value);
-            // It belongs to the node, so any pod there can read it.
+            // The setting is node-wide, so any pod on the node can read it.
             case NODE_SETTING -> "kubectl debug node/<node> -it --image=busybox -- sysctl " + name;
             case NODE_LABEL -> "kubectl get nodes -l " + name + (value.isEmpty() ? "" : "=" + value);
             case STORAGE_CLASS -> ("kubectl get storageclass " + name).strip();

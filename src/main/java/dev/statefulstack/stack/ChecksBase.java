@@ -12,7 +12,7 @@ import dev.statefulstack.rules.ServerSettings;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/** What all that look for mistakes in options have in common. */
+/** The base class of option validators. */
 public abstract class ChecksBase {
     static final Rule NO_EFFECT = Rule.warning("option-without-effect", "the call has no effect", "statefulstack");
 
@@ -24,7 +24,7 @@ public abstract class ChecksBase {
         this.report = report;
     }
 
-    /** Adds a finding about what the user said, or about the stack where the setting is null. */
+    /** Adds a finding about the user's call, or about the stack if the setting is null. */
     protected final void add(Rule rule, @Nullable Setting<?> about, String what, String fix) {
         report.add(
                 about != null && about.isShared() && isWrongForAll()
@@ -32,58 +32,58 @@ public abstract class ChecksBase {
                         : settings.finding(rule, about, what, fix));
     }
 
-    /** Whether what is found does not depend on the stack, so that an environment is told once. */
+    /** Returns whether the findings are independent of the stack, so that an environment's option is reported only once. */
     boolean isWrongForAll() {
         return false;
     }
 
-    /** Adds what is said of a line of configuration, if anything is. */
+    /** Adds the remark about a configuration setting, if there is one. */
     protected final void add(Setting<?> about, ServerSettings.@Nullable Remark remark) {
         if (remark != null) {
             add(remark.rule(), about, remark.what(), remark.fix());
         }
     }
 
-    /** Reports the call, where the user made it although nothing reads what it says. */
+    /** Reports a call that has no effect, if the user made it. */
     protected final void unread(@Nullable Setting<?> said, String why, String fix) {
         if (said != null) {
             add(NO_EFFECT, said, said + " has no effect: " + why, fix);
         }
     }
 
-    /** Looks at the name of an object, such as a Secret. */
+    /** Validates an object name. */
     protected final void objectName(Setting<?> setting, String name) {
         if (!Names.isSubdomain(name)) {
             illegalName(setting, name);
         }
     }
 
-    /** Looks at the name of a Secret, where people sometimes write what belongs into it. */
+    /** Validates a Secret name without printing it, because users sometimes pass the password instead. */
     protected final void secretName(Setting<?> setting, String name) {
         if (!Names.isSubdomain(name)) {
             add(
                     NameRules.ILLEGAL,
                     setting.hiding(name),
                     "the name of the Secret is not valid",
-                    "this is the name of a Secret, not the password: the password goes into the Secret. Use lower-case"
+                    "pass the name of a Secret, not the password: store the password in the Secret. Use lower-case"
                             + " letters, digits, dashes and dots, beginning and ending with a letter or digit");
         }
     }
 
-    /** Looks at a reference to a key of a ConfigMap or a Secret. */
+    /** Validates a reference to a key of a ConfigMap or Secret. */
     protected final void keyOfObject(Setting<?> setting, String name, String key) {
         objectName(setting, name);
         key(setting, name, key);
     }
 
-    /** Looks at the name of a key in an object. */
+    /** Validates a ConfigMap or Secret key. */
     protected final void key(Setting<?> setting, String name, String key) {
         if (!Names.isDataKey(key)) {
-            add(NameRules.ILLEGAL, setting, "'" + key + "' is not a valid key", "name a key of '" + name + "'");
+            add(NameRules.ILLEGAL, setting, "'" + key + "' is not a valid key", "use a key of '" + name + "'");
         }
     }
 
-    /** Looks at an amount of CPU, and returns it; zero where the text is none. */
+    /** Validates and returns a CPU quantity; zero if it is invalid. */
     protected final BigDecimal cores(@Nullable Setting<?> setting, String text, boolean isRequest) {
         BigDecimal amount = Quantities.parse(text);
         if (amount == null || amount.signum() <= 0) {
@@ -91,7 +91,7 @@ public abstract class ChecksBase {
                     AmountRules.ILLEGAL,
                     setting,
                     "'" + text + "' is not a positive number of cores",
-                    "write one such as \"500m\" or \"2\"");
+                    "use a quantity such as \"500m\" or \"2\"");
             return BigDecimal.ZERO;
         }
         Rule rule = AmountRules.ofCores(amount, isRequest);
@@ -101,18 +101,18 @@ public abstract class ChecksBase {
         return amount;
     }
 
-    /** Looks at the name of an image. */
+    /** Validates an image name. */
     protected final void image(Setting<?> setting, String name) {
         if (ImageReference.parse(name) == null) {
             add(
                     OptionChecks.IMAGE,
                     setting,
                     "'" + name + "' is not a valid image name",
-                    "write registry/path/name:tag");
+                    "use the format registry/path/name:tag");
         }
     }
 
-    /** Looks for a cluster whose pods cannot learn their ordinal. */
+    /** Reports a Kubernetes version that lacks the pod-index label. */
     protected final void ordinal(Setting<?> setting, String instead) {
         KubernetesVersion version = settings.kubernetesVersion();
         if (version != null && !version.isAtLeast(KubernetesVersion.POD_INDEX_LABEL)) {
@@ -121,16 +121,16 @@ public abstract class ChecksBase {
                     setting,
                     "Kubernetes " + version + " does not label pods with their ordinal",
                     "call .kubernetesVersion(\"" + KubernetesVersion.POD_INDEX_LABEL
-                            + "\") if the cluster is as new, or " + instead);
+                            + "\") if the cluster runs that version or later, or " + instead);
         }
     }
 
-    /** Adds a finding about the name of an object. */
+    /** Reports an invalid object name. */
     protected final void illegalName(Setting<?> setting, String name) {
         add(
                 NameRules.ILLEGAL,
                 setting,
-                "'" + name + "' is not a valid name of an object",
+                "'" + name + "' is not a valid object name",
                 "use lower-case letters, digits, dashes and dots, beginning and ending with a letter or digit");
     }
 }

@@ -8,28 +8,28 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Storage;
 import java.util.Set;
 
-/** Looks at what a stack takes from another one, whose client it is. */
+/** Validates how a stack uses another stack's client view. */
 final class ClientChecks extends ChecksBase {
     private static final Rule ELSEWHERE = Rule.error(
             "secret-in-other-namespace",
-            "pods read only Secrets of their own namespace, and do not start without them",
+            "pods can read Secrets only in their own namespace, and do not start if one is missing",
             "Kubernetes API reference, EnvVarSource and SecretVolumeSource");
 
     private static final Rule ADDRESS_ONLY = Rule.info(
             "client-address-only",
-            "the server closes the connection of a client that speaks another protocol or does not log in",
+            "the server closes the connection if a client uses the wrong protocol or does not authenticate",
             "statefulstack");
 
     private static final Rule OTHER_DOMAIN = Rule.warning(
             "client-of-other-domain",
-            "the DNS of a cluster answers only names of its own domain, so the client finds nobody",
+            "cluster DNS resolves Services only in its own cluster domain, so the client cannot resolve the address",
             "Kubernetes documentation: DNS for Services and Pods");
 
     ClientChecks(Settings settings, Report report) {
         super(settings, report);
     }
 
-    /** Looks at a Secret that another stack has. */
+    /** Reports a reference to another stack's Secret in a different namespace. */
     void secret(Setting<?> setting, Env.SecretKey key) {
         String own = settings.options().find(Common.NAMESPACE);
         if (key.namespace() != null && !key.namespace().equals(own)) {
@@ -40,23 +40,23 @@ final class ClientChecks extends ChecksBase {
                     setting,
                     "the Secret '" + key.secret() + "' is in the namespace '" + key.namespace()
                             + "', and the pods are in '" + own + "'",
-                    "if another stack is meant, ask the one that has .namespace(\"" + own + "\"); else copy the key '"
-                            + key.key() + "' into a Secret of '" + own
-                            + "', with External Secrets or kubectl, and name the copy: "
+                    "use the client view of a stack with .namespace(\"" + own + "\"), or copy the key '"
+                            + key.key() + "' to a Secret in '" + own
+                            + "' with External Secrets or kubectl, and reference the copy: "
                             + (setting.value() instanceof Env
                                     ? ".envFromSecret(\"" + first + "\", " + copy
                                     : ".secretFile(\"" + first + "\", Env.SecretKey.of(" + copy + ")"));
         }
     }
 
-    /** Looks for somebody who knows where the other stack is, and not how to be let in. */
+    /** Reports a client that has the server's address, but not its protocol or credentials. */
     void address(Setting<?> setting, ClientView view) {
         String own = settings.options().find(Common.CLUSTER_DOMAIN);
         if (!view.clusterDomain().equals(own)) {
             add(
                     OTHER_DOMAIN,
                     setting,
-                    view + " ends in " + view.clusterDomain() + ", and this stack is in a cluster of " + own,
+                    view + " ends in " + view.clusterDomain() + ", but this stack's cluster domain is " + own,
                     "call .clusterDomain(...) with the same domain on both stacks, before .clientView()");
         }
         ClientNeeds needs = view.needs();
@@ -73,8 +73,8 @@ final class ClientChecks extends ChecksBase {
                 setting,
                 "clients of " + view + " need " + needs.text() + ", and this stack has only the address",
                 needs.secrets().isEmpty()
-                        ? "name the Secret with the password: .envFromSecret(name, secret, key)"
-                        : "pass on more of clientView(): .protocol()" + (needs.ca() == null ? "" : ", .ca()")
+                        ? "reference the Secret that contains the password: .envFromSecret(name, secret, key)"
+                        : "also pass these values of clientView(): .protocol()" + (needs.ca() == null ? "" : ", .ca()")
                                 + (needs.users() == null || needs.users().isEmpty() ? "" : ", .password(user)"));
     }
 
@@ -90,7 +90,7 @@ final class ClientChecks extends ChecksBase {
         return setting.value() instanceof Storage.Files files && isOf(view, files.object());
     }
 
-    /** Copies in other namespaces may have any name, and so may Secrets that no option names. */
+    /** Any name matches if the Secret is a copy in another namespace, or if the server's options name no Secret. */
     private boolean isOf(ClientView view, String secret) {
         Set<String> secrets = view.needs().secrets();
         return secrets.isEmpty()

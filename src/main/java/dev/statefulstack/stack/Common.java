@@ -33,10 +33,10 @@ final class Common {
     static final Option<Env> ENV_FROM_CONFIG_MAP = ENV.called("envFromConfigMap");
     static final Option<String> KEEP_CONFIG_MAP = Option.of("keepConfigMap");
 
-    /** Names that may be those of the stack's ConfigMaps: see {@link ConfigReaders}. */
+    /** ConfigMap names that others reference, and that may belong to this stack: see {@link ConfigReaders}. */
     static final Option<String> READ_BY_OTHERS = Option.of("readByOthers");
 
-    /** What was to be taken away and was not there, by the call that should have. */
+    /** Records {@code without...} calls that had nothing to remove. */
     static final Option<String> MISSED = Option.of("without");
 
     static final Option<KeyValue> LABEL = Option.of("label");
@@ -54,27 +54,27 @@ final class Common {
     static final Option<BitnamiRelease> RELEASE = Option.of("takesOver");
     static final Option<Issuer> ISSUER = Option.of("certificateFrom");
 
-    /** Empty where a stack wants none, whatever its environment says. */
+    /** Empty if the stack opts out of its environment's monitoring. */
     static final Option<Optional<Watcher>> MONITORING = Option.holding("monitoring", "settings", Common::namesOf);
 
     static final Option<Edit<?>> EDIT = Option.of("edit");
     static final Option<KeyValue> ALLOW = Option.of("allow");
 
-    /** What only an environment says. */
+    /** This option and the next three exist only on environments. */
     static final Option<String> STORAGE_CLASS = Option.of("storageClass");
 
     static final Option<String> REGISTRY = Option.of("registry");
     static final Option<KeyValue> SINGLE_REGISTRY = Option.of("registry");
     static final Option<Boolean> OPEN_SHIFT = Option.of("openShift");
 
-    /** Those of which all values hold together. Of the others, a stack's own word wins over that of its environment. */
+    /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */
     private static final List<Option<?>> JOINED =
             List.of(LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY);
 
-    /** A volume's size and class; the cluster's default class where it is null. */
+    /** A volume's size and StorageClass; null for the default StorageClass. */
     record Disk(String size, @Nullable String storageClass) {}
 
-    /** Cores asked for, and the most that may be used; no limit where it is null. */
+    /** A CPU request and limit; null for no limit. */
     record Cpu(String request, @Nullable String limit) {}
 
     /** A change to one generated object. */
@@ -97,7 +97,7 @@ final class Common {
             watcher.leftOut().forEach(alert -> names.add("withoutAlert " + alert));
             watcher.namespaces().forEach(namespace -> names.add("scrapedFrom " + namespace));
         });
-        // The default, which the first call need not have named.
+        // This is the default, so the first call may not have set it.
         names.remove("scrapedFrom monitoring");
         return names;
     }
@@ -106,7 +106,7 @@ final class Common {
         return JOINED.contains(option);
     }
 
-    /** What holds where the user says nothing. Users' bytes depend on it: a change here rolls their pods. */
+    /** Adds the shared defaults. Changing one changes users' manifests, and restarts their pods. */
     static Options withDefaults(Options options) {
         return options.orElse(NAMESPACE, "default")
                 .orElse(CLUSTER_DOMAIN, "cluster.local")

@@ -19,16 +19,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Other stacks and custom objects that read a stack's ConfigMap by its base name. They get a copy under that name, so their
- * manifests stay as they are written.
+ * Finds other stacks and custom objects that reference a stack's ConfigMap by its base name. The stack writes a copy under that name, so
+ * that their references stay valid.
  */
 public final class ConfigReaders {
     private static final Rule RENAMED = Rule.warning(
             "config-map-named-by-content",
-            "no manifest has a ConfigMap of this name, so the pods do not start, or read an outdated one",
+            "no manifest defines a ConfigMap with this name, so the pods fail to start, or read an outdated one",
             "statefulstack");
 
-    /** The ConfigMaps that somebody may read, by the namespace and name of the stack that would have them. */
+    /** The referenced ConfigMaps, by the namespace and name of the stack that would own them. */
     private final Map<String, Set<String>> read = new HashMap<>();
 
     private ConfigReaders() {}
@@ -62,7 +62,7 @@ public final class ConfigReaders {
         return all;
     }
 
-    /** Stacks call their ConfigMaps {@code <stack>-<purpose>}. */
+    /** Generated ConfigMaps are named {@code <stack>-<purpose>}. */
     private static String owner(String configMap) {
         return configMap.substring(0, Math.max(0, configMap.lastIndexOf('-')));
     }
@@ -77,7 +77,7 @@ public final class ConfigReaders {
         add(Nodes.text(object, "metadata", "namespace"), "", object);
     }
 
-    /** Roles and custom resources refer to ConfigMaps in fields of their own, so any field about a ConfigMap counts. */
+    /** Roles and custom resources reference ConfigMaps in arbitrary fields, so any field named after ConfigMaps counts. */
     private void add(String namespace, String field, Node node) {
         if (node instanceof MapNode map) {
             boolean isReference =
@@ -109,7 +109,7 @@ public final class ConfigReaders {
         return shared.isEmpty() ? stack : stack.within(shared);
     }
 
-    /** Finds the readers that no stack could know of in time: edits, and stacks that were handed over separately. */
+    /** Reports references that were not visible at generation time: those from edits, and from stacks that were emitted separately. */
     static List<Finding> check(Collection<List<Links>> environments) {
         List<Finding> findings = new ArrayList<>();
         for (List<Links> stacks : environments) {

@@ -35,7 +35,7 @@ final class ContentNames {
     /** Renames the ConfigMaps among the edited resources, and adds the copies that others read. */
     ContentNames(Settings settings, Plan plan, List<HasMetadata> resources, Edits edits, Report report) {
         for (ConfigData config : plan.parts().configs()) {
-            // If an edit has renamed it, the name is the user's business.
+            // Skip a ConfigMap that an edit renamed: the user controls its name.
             int index = config.changesInPlace() ? -1 : indexOf(config.name(), resources);
             if (index >= 0) {
                 ConfigMap map = (ConfigMap) resources.get(index);
@@ -52,8 +52,8 @@ final class ContentNames {
                 report.add(settings.finding(
                         UNKNOWN,
                         kept,
-                        "no ConfigMap '" + kept.get() + "' of this stack is named by its content",
-                        names.isEmpty() ? "remove the call" : "name one of " + String.join(", ", names.keySet())));
+                        "this stack has no ConfigMap '" + kept.get() + "' with a content hash in its name",
+                        names.isEmpty() ? "remove the call" : "use one of " + String.join(", ", names.keySet())));
             }
         }
     }
@@ -112,7 +112,7 @@ final class ContentNames {
         return names.isEmpty() || Workload.templateOf(root) == null ? root : (MapNode) ConfigNames.renamed(root, names);
     }
 
-    /** The same in the model, for callers who take the objects themselves. */
+    /** Renames the references in the model objects, for {@code resources()}. */
     void follow(List<HasMetadata> resources) {
         ConfigReferences.rename(resources, name -> names.getOrDefault(ConfigNames.withoutHash(name), name));
     }

@@ -25,16 +25,15 @@ final class Edits {
             Rule.fatal("edit-failed", "the object may be only partly changed", "statefulstack");
     private static final Rule CHANGES_NOTHING = Rule.warning(
             "edit-changes-nothing",
-            "the edit must change the object that it gets; a new object from a builder is ignored",
+            "an edit must modify the object that it receives; a new object from a builder is ignored",
             "statefulstack");
     private static final Rule CHANGES_NAMES = Rule.warning(
             "edit-changes-names",
-            "names, lists of peers, dns() and clientView() are computed from the options, and do not follow an edit",
+            "names, peer lists, dns() and clientView() are computed from the options, and do not reflect edits",
             "statefulstack");
     private static final Rule UNWRITABLE = Rule.fatal(
-            "object-not-writable", "the value is of a type that cannot be written correctly", "statefulstack");
-
-    /** What others call an object and its members by. */
+            "object-not-writable", "the value's type cannot be serialized correctly", "statefulstack");
+    /** The fields that determine the names and addresses of an object and its pods. */
     private static final String[][] IDENTITY = {
         {"metadata", "name"},
         {"metadata", "namespace"},
@@ -59,20 +58,20 @@ final class Edits {
         }
     }
 
-    /** Applies the edits to a second instance of an object. They have reported their findings with the first. */
+    /** Applies the edits to a second instance of an object, without reporting their findings again. */
     <T extends HasMetadata> T replay(T resource) {
         Edits silent = new Edits(settings, new Report());
         silent.apply(List.of(resource));
         return resource;
     }
 
-    /** The line to show for findings in an object: the last edit's, else the line that made the stack. */
+    /** Returns the source location for findings in an object: its last edit, or else the creation of the stack. */
     CallSite lineOf(HasMetadata resource) {
         CallSite line = lines.get(resource);
         return line == null ? settings.options().made() : line;
     }
 
-    /** The object as a tree, or null where it holds something that cannot be written. */
+    /** Returns the object as a tree, or null if it cannot be serialized. */
     @Nullable
     MapNode walk(HasMetadata resource) {
         try {
@@ -85,7 +84,7 @@ final class Edits {
 
     private void unwritable(HasMetadata resource, IllegalArgumentException e) {
         report.add(settings.finding(
-                        UNWRITABLE, null, String.valueOf(e.getMessage()), "set the field to a type of fabric8's model")
+                        UNWRITABLE, null, String.valueOf(e.getMessage()), "use a fabric8 model type for the field")
                 .at(lineOf(resource).toString()));
     }
 
@@ -102,13 +101,13 @@ final class Edits {
             report.add(settings.finding(
                     MATCHES_NOTHING,
                     setting,
-                    "there is no " + edit.type().getSimpleName() + " '" + edit.name() + "'; there are "
+                    "there is no " + edit.type().getSimpleName() + " '" + edit.name() + "'; the stack has "
                             + list(resources),
-                    "name one of these objects"));
+                    "edit one of these objects"));
         }
     }
 
-    /** A ConfigMap also answers to its final name, which a program may have taken from {@code resources()}. */
+    /** A ConfigMap also matches its hashed name, which a program may have read from {@code resources()}. */
     private static boolean isCalled(HasMetadata resource, String name) {
         return name.equals(nameOf(resource))
                 || (resource instanceof ConfigMap
@@ -125,14 +124,14 @@ final class Edits {
                     FAILED,
                     setting,
                     "the edit threw " + e,
-                    "see the lambda at that line; parts that the stack doesn't use are null or empty"));
+                    "fix the lambda at that line; fields that the stack does not use are null or empty"));
             return;
         }
         lines.put(resource, setting.origin());
         MapNode after = walk(resource);
         if (nameOf(resource).isEmpty()) {
             report.add(settings.finding(
-                    FAILED, setting, "the object has no name any more", "leave metadata and its name in place"));
+                    FAILED, setting, "the edit removed the object's name", "keep metadata.name"));
         } else if (before != null && after != null) {
             compare(resource, before, after, setting);
         }
@@ -151,7 +150,7 @@ final class Edits {
                         setting,
                         String.join(".", path) + " of " + resource.getKind() + " '" + setting.argument(1)
                                 + "' differs from the computed value",
-                        "change it through the stack: its name, .namespace(name), .replicas(n),"
+                        "change it with the stack's options: its name, .namespace(name), .replicas(n),"
                                 + " .firstOrdinal(n) or ports"));
             }
         }
@@ -159,7 +158,7 @@ final class Edits {
             report.add(settings.finding(
                     CHANGES_NOTHING,
                     setting,
-                    "the object is the same after the edit",
+                    "the edit did not change the object",
                     "use setters, such as set.getSpec().setMinReadySeconds(60)"));
         }
     }
@@ -172,7 +171,7 @@ final class Edits {
         return list.toString();
     }
 
-    /** Empty where an edit took it away. */
+    /** Returns an empty string if an edit removed the name. */
     private static String nameOf(HasMetadata resource) {
         ObjectMeta metadata = resource.getMetadata();
         return metadata == null || metadata.getName() == null ? "" : metadata.getName();

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Puts the user's environment variables behind the computed ones, or before the first of those that refers to them.
+ * Inserts the user's environment variables after the generated ones, or before the first generated variable that references them.
  *
- * <p>What is wrong with them is found here, where the user's line is known. It is left out of the plan, so that the
- * checks of the finished manifests don't find it again.
+ * <p>Invalid variables are reported here, where the source location is known. They are omitted from the plan, so that the manifest checks
+ * do not report them again.
  */
 final class ExtraEnv {
     private final Settings settings;
@@ -81,7 +81,7 @@ final class ExtraEnv {
         return env;
     }
 
-    /** Kubernetes replaces only references to variables that stand earlier. */
+    /** Kubernetes expands only references to variables that are defined earlier. */
     private static int place(Env variable, List<Env> env) {
         if (variable.source() instanceof Env.Text own
                 && !EnvReferences.in(own.text()).isEmpty()) {
@@ -96,7 +96,7 @@ final class ExtraEnv {
         return env.size();
     }
 
-    /** The variable with text in place of what is about members or another stack. */
+    /** Resolves a peer list or a client view to a literal value. */
     private Env computed(Setting<Env> setting, Env variable, Group group, TargetCluster site) {
         if (variable.source() instanceof ClientView view) {
             return Env.of(variable.name(), view.address());
@@ -130,9 +130,9 @@ final class ExtraEnv {
         return settings.finding(
                 EnvRules.DUPLICATE,
                 setting,
-                name + (computed ? " is computed already" : " was set by an earlier call"),
+                name + (computed ? " is already generated" : " was set by an earlier call"),
                 computed
-                        ? "remove the call; set the option that the variable is computed from instead"
+                        ? "remove the call, and set the option that generates the variable instead"
                         : "keep one of the calls; to replace the value of a base stack, call .withoutEnv(\"" + name
                                 + "\") first");
     }

@@ -30,7 +30,7 @@ final class FluxSubstitution {
     private static final Rule NOT_SUBSTITUTED = Rule.warning(
             "flux-variable-not-substituted",
             "Flux would corrupt the generated script in this object, so the object opts out of post-build substitution,"
-                    + " and your variable stays as it is written",
+                    + " and your variable is not substituted",
             "fluxcd/pkg envsubst");
 
     private final Settings settings;

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds stacks that name no namespace among others that do. */
+/** Finds stacks without a namespace in an environment whose other stacks have one. */
 final class ForgottenNamespaces {
     private static final Rule FORGOTTEN = Rule.warning(
             "namespace-forgotten",
-            "the namespace is part of the DNS name of every member, so moving to another one later means a new cluster",
+            "the namespace is part of every member's DNS name, so changing it later creates a new cluster",
             "statefulstack");
 
     private ForgottenNamespaces() {}
@@ -20,8 +20,8 @@ final class ForgottenNamespaces {
         for (EnvironmentServices environment : environments) {
             String other = null;
             for (Links stack : environment.stacks()) {
-                Setting<String> said = said(stack);
-                other = other == null && said != null ? said.value() : other;
+                Setting<String> explicit = said(stack);
+                other = other == null && explicit != null ? explicit.value() : other;
             }
             for (Links stack : environment.stacks()) {
                 if (other != null
@@ -30,7 +30,7 @@ final class ForgottenNamespaces {
                         && !stack.allows(FORGOTTEN)) {
                     found.add(stack.finding(
                             FORGOTTEN,
-                            "the namespace is '" + stack.stack().namespace() + "', and others of " + environment
+                            "the namespace is '" + stack.stack().namespace() + "', but other stacks of " + environment
                                     + " are in '" + other + "'",
                             "call .namespace(name)"));
                 }

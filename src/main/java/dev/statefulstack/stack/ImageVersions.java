@@ -8,25 +8,25 @@ import dev.statefulstack.plan.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is found about an image of another version than those that are known of a system.
+ * Reports image versions that are unrecognized, too old, untested, or end of life.
  *
- * @param system as people call it
+ * @param system the system's display name
  */
 public record ImageVersions(String system, Rules rules, Releases known) {
     static final Rule OVER = Rule.warning(
             "image-series-over",
-            "holes and bugs that are found now stay in it",
-            "the makers' lists of releases, as endoflife.date collects them");
+            "an end-of-life series gets no fixes for vulnerabilities or bugs",
+            "the upstream release lists, as collected by endoflife.date");
 
     /** The system's own rules for an image that is not recognised, too old, or newer than anything tested. */
     public record Rules(Rule unknown, Rule tooOld, Rule untested) {}
 
     /**
-     * Looks at the version of the stack's image.
+     * Validates the version of the stack's image.
      *
-     * @param version null where none can be read
-     * @param first the oldest version that is known
-     * @param unrecognised what is found where there is no version, and what to type then
+     * @param version null if the tag has no version
+     * @param first the oldest supported version
+     * @param unrecognised the message and the fix for an image without a version
      */
     public void check(
             Settings settings, Report report, @Nullable Version version, Version first, String... unrecognised) {
@@ -39,7 +39,7 @@ public record ImageVersions(String system, Rules rules, Releases known) {
                     rules.unknown(),
                     setting,
                     unrecognised[0],
-                    lacksTag(settings) ? "write " + known.defaultImage() : unrecognised[1]));
+                    lacksTag(settings) ? "use " + known.defaultImage() : unrecognised[1]));
         } else if (!version.isAtLeast(first)) {
             report.add(settings.finding(
                     rules.tooOld(),
@@ -50,7 +50,7 @@ public record ImageVersions(String system, Rules rules, Releases known) {
             report.add(settings.finding(
                     rules.untested(),
                     setting,
-                    system + " " + version + " is newer than what this version of statefulstack was made for",
+                    system + " " + version + " is newer than the versions that this statefulstack release supports",
                     "use a newer statefulstack, or .allow(\"" + rules.untested().id() + "\", reason)"));
         } else {
             over(settings, setting, report, version);
@@ -60,7 +60,7 @@ public record ImageVersions(String system, Rules rules, Releases known) {
     private void over(Settings settings, Setting<?> image, Report report, Version version) {
         Releases.Series series = known.of(version);
         ImageReference given = settings.imageReference();
-        // Others who pack the system have dates of their own.
+        // Other distributions of the system have their own support dates.
         if (series != null
                 && series.isOver()
                 && given != null
@@ -68,14 +68,14 @@ public record ImageVersions(String system, Rules rules, Releases known) {
             report.add(settings.finding(
                     OVER,
                     image,
-                    "the makers of " + system + " stopped to mend " + series + " on " + series.until(),
-                    "go up to " + known.newest()
-                            + "; statefulstack plan OLD NEW says how. Where you pay somebody for it, call"
+                    system + " " + series + " reached its end of life on " + series.until(),
+                    "upgrade to " + known.newest()
+                            + "; statefulstack plan OLD NEW prints the steps. If you have extended support, call"
                             + " .allow(\"" + OVER.id() + "\", reason)"));
         }
     }
 
-    /** Whether it is the usual image, without a tag or with one that moves. */
+    /** Returns whether this is the default repository, with no tag or with {@code latest}. */
     private boolean lacksTag(Settings settings) {
         ImageReference given = settings.imageReference();
         ImageReference usual = ImageReference.parse(known.defaultImage());

@@ -9,14 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A NetworkPolicy among the custom objects. Policies add up, so it can admit a client that the stack's own policy does not.
- * What no manifest shows, such as the labels of a namespace or the address of a pod, counts as a match.
+ * A NetworkPolicy among the custom objects. Policies are additive, so it can allow a client that the stack's policy does not. Conditions
+ * that manifests cannot decide, such as namespace labels or pod addresses, count as a match.
  */
 record IngressPolicy(MapNode root) {
     /** The API server puts each namespace's name into this label. */
     private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
 
-    /** @param servers the labels of the pods that are called, which are in the policy's namespace */
+    /** @param servers the labels of the server pods, which are in the policy's namespace */
     boolean admits(Caller caller, List<Map<String, String>> servers) {
         List<Node> types = Nodes.items(root, "spec", "policyTypes");
         boolean isIngress = types.isEmpty() || types.stream().map(Nodes::text).anyMatch("Ingress"::equals);

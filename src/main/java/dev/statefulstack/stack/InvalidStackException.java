@@ -1,22 +1,24 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A stack has findings of severity error, so nothing was written. The message is the finished report. */
+/** Thrown when you request the output of a stack that has error findings. The message lists each error with its cause and its fix. */
 public final class InvalidStackException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final transient List<Finding> findings;
 
+    /** Creates the exception from the errors among these findings. */
     public InvalidStackException(List<Finding> findings) {
         super(message(errors(findings)));
         this.findings = errors(findings);
     }
 
-    /** The errors; warnings are left out. */
+    /** Returns the errors, without warnings and infos. */
     public List<Finding> findings() {
         return findings;
     }
@@ -33,7 +35,7 @@ public final class InvalidStackException extends RuntimeException {
 
     private static String message(List<Finding> errors) {
         StringBuilder report = new StringBuilder();
-        report.append(errors.size() == 1 ? "1 error" : errors.size() + " errors")
+        report.append(Counts.of(errors.size(), "error"))
                 .append(", nothing was written");
         for (Finding error : errors) {
             report.append("\n\n").append(error);

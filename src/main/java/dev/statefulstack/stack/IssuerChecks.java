@@ -5,10 +5,10 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Plan;
 
-/** Looks at who is to make the certificates of a stack. */
+/** Validates the cert-manager issuer of a stack. */
 final class IssuerChecks extends ChecksBase {
     private static final Rule WITHOUT_TLS = Rule.error(
-            "issuer-without-tls", "traffic stays unencrypted, although a certificate is asked for", "statefulstack");
+            "issuer-without-tls", "an issuer alone does not enable TLS, so traffic stays unencrypted", "statefulstack");
 
     private IssuerChecks(Settings settings, Report report) {
         super(settings, report);
@@ -27,8 +27,8 @@ final class IssuerChecks extends ChecksBase {
             add(
                     WITHOUT_TLS,
                     issuer,
-                    "the stack reads no certificate",
-                    "call .tls(\"" + settings.name() + "-tls\") too, or leave .certificateFrom out");
+                    "the stack does not use TLS",
+                    "also call .tls(\"" + settings.name() + "-tls\"), or remove .certificateFrom");
         }
     }
 }

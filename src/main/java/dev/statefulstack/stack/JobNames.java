@@ -16,10 +16,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Gives Jobs and CronJobs their final names. Edits know them by the name without a checksum.
+ * Gives Jobs and CronJobs their final names. Edits refer to them by the name without a checksum.
  *
- * <p>A Job runs again after a change, so a checksum of its template and its files stands behind its name. A CronJob has one
- * only where its name would be too long: a stack stays legal when a new version adds an object to it.
+ * <p>A Job must rerun after a change, so its name ends in a checksum of its template and files. A CronJob gets a checksum only if its name
+ * would be too long, so that a stack stays valid when a new version adds an object to it.
  */
 final class JobNames {
     private JobNames() {}
@@ -49,7 +49,7 @@ final class JobNames {
                 .anyMatch(task -> name.equals(Task.name(plan.labels().stack(), task.purpose())));
     }
 
-    /** As much of the name as there is place for, and the checksum of the two texts. */
+    /** Truncates the name to fit, and appends the checksum of the key and the text. */
     private static String name(String name, int most, String key, String text) {
         String checksum = new ConfigData(name, Collections.singletonMap(key, text)).checksum();
         return name.substring(0, Math.min(name.length(), most - Task.CHECKSUM)) + "-"

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The Services of a stack, and those of others that its manifests name. Only this is kept of a stack until all of its
- * environment are known: the manifests of thousands would not fit into memory.
+ * A stack's Services, and its references to other Services. Only this summary is kept until the whole environment is known, because the
+ * manifests of thousands of stacks would not fit in memory.
  */
 public final class Links {
     private final AnyStack stack;
@@ -37,7 +37,7 @@ public final class Links {
     /** The labels of the pods of each workload. */
     private final List<Map<String, String>> pods;
 
-    /** Of custom objects only: a stack is one caller, and its policies are known from its options. */
+    /** For custom objects only. A stack is a single caller, and its options define its policies. */
     private final Map<ServiceName, List<Caller>> callers;
 
     private final List<IngressPolicy> policies = new ArrayList<>(0);
@@ -109,7 +109,7 @@ public final class Links {
         }
     }
 
-    /** The ports at which one of its Services answers; empty for any. */
+    /** Returns the ports of one of its Services; empty if any port is possible. */
     Set<String> ports(ServiceName service) {
         return ports.getOrDefault(service, Collections.emptySet());
     }
@@ -123,12 +123,12 @@ public final class Links {
         return stack;
     }
 
-    /** Its own. */
+    /** Returns the stack's Services. */
     Set<ServiceName> services() {
         return services;
     }
 
-    /** Those of other stacks, or of nobody here. */
+    /** Returns the other Services that it references, whether or not they exist. */
     NamedServices named() {
         return named;
     }
@@ -146,7 +146,7 @@ public final class Links {
         return policies;
     }
 
-    /** Who has the address of the Service: single custom objects, or the stack as a whole. */
+    /** Returns what references the Service: individual custom objects, or the whole stack. */
     List<Caller> callers(ServiceName service) {
         return isCustom()
                 ? callers.getOrDefault(service, List.of())
@@ -169,7 +169,7 @@ public final class Links {
                 || custom.stream().anyMatch(policy -> policy.admits(caller, pods));
     }
 
-    /** Pods that nobody here knows may have any labels. */
+    /** A caller with unknown pods matches any labels. */
     private static boolean isOne(Client client, Caller caller) {
         return client.namespace().equals(caller.namespace())
                 && (caller.pods().isEmpty()
@@ -182,7 +182,7 @@ public final class Links {
         return allowed.contains(Document.ALLOW + rule.id());
     }
 
-    /** Whether the address comes from a stack, and not from a text that may be about anything. */
+    /** Returns whether the address comes from a client view, rather than from an arbitrary string. */
     boolean isFromStack(ServiceName service) {
         for (Setting<?> call : calls(service)) {
             for (Object argument : call.arguments()) {
@@ -194,10 +194,7 @@ public final class Links {
         return false;
     }
 
-    /**
-     * A finding for each call or custom object that names the Service, or one for the stack where an edit does or nobody
-     * knows.
-     */
+    /** Returns a finding for each call or custom object that references the Service. If there is none, returns one for the stack. */
     List<Finding> findings(Rule rule, ServiceName service, String what, String fix) {
         List<Finding> findings = new ArrayList<>();
         for (Caller object : callers.getOrDefault(service, List.of())) {
@@ -219,7 +216,7 @@ public final class Links {
         return new Finding(rule, stack.name(), what, fix, place());
     }
 
-    /** Where the stack got its namespace, since the line that made it may be that of all environments. */
+    /** Returns the location of the namespace call, because all environments may share the line that created the stack. */
     String place() {
         Setting<String> namespace =
                 stack instanceof StackBase<?> ours ? ours.options().setting(Common.NAMESPACE) : null;

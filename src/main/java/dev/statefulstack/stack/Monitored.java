@@ -6,7 +6,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Watcher;
 import java.util.Objects;
 
-/** Adds the monitoring to a plan, and tells what the user said about it in vain. */
+/** Adds monitoring to a plan, and reports disabled alerts that do not exist. */
 final class Monitored extends ChecksBase {
     private Monitored(Settings settings, Report report) {
         super(settings, report);
@@ -27,15 +27,15 @@ final class Monitored extends ChecksBase {
     }
 
     private void check(Watcher watcher, Monitoring monitoring) {
-        Setting<?> said = Objects.requireNonNull(settings.monitoring());
+        Setting<?> call = Objects.requireNonNull(settings.monitoring());
         for (String name : watcher.leftOut()) {
             // An environment may name the alerts of its other stacks: see UnmatchedNames.
-            if (!said.isShared() && !monitoring.hasAlert(name)) {
+            if (!call.isShared() && !monitoring.hasAlert(name)) {
                 add(
                         NO_EFFECT,
-                        said,
+                        call,
                         "the stack has no alert '" + name + "'",
-                        "name one of " + String.join(", ", monitoring.alertNames()));
+                        "use one of " + String.join(", ", monitoring.alertNames()));
             }
         }
     }

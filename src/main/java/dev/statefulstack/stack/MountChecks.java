@@ -13,24 +13,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Looks for what is wrong with the files and directories that a process is given. */
+/** Validates the file and directory mounts of a container. */
 final class MountChecks extends ChecksBase {
     private static final Rule PATH = Rule.fatal(
             "mount-path-illegal",
-            "the API server or the container runtime refuses the mount, or it hides files of the image",
+            "the API server or the container runtime rejects the mount, or the mount hides files of the image",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateVolumeMounts");
     private static final Rule SAME_PATH = Rule.fatal(
             "mount-path-duplicate",
-            "the API server refuses two mounts at one path",
+            "the API server rejects two mounts at the same path",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateVolumeMounts");
     private static final Rule FILE_MARK = Rule.error(
             "file-mark-unknown", "the process would read the placeholder instead of the value", "statefulstack");
     private static final Rule FILE_MARK_UNUSED =
-            Rule.error("file-mark-unused", "the computed value would not reach any member", "statefulstack");
+            Rule.error("file-mark-unused", "the computed value would not appear in the file", "statefulstack");
 
     private final Options options;
 
-    /** Looks at what a file has to say of the members. */
+    /** Validates a peer list in a file. */
     private final BiConsumer<Setting<?>, Peers> peers;
 
     private final Map<String, Setting<?>> mounts = new HashMap<>();
@@ -64,25 +64,25 @@ final class MountChecks extends ChecksBase {
         }
     }
 
-    /** @param names those of the volumes before, which it must not share */
+    /** @param names the volume names that are already in use */
     private void volume(Setting<?> setting, String name, Map<String, Setting<?>> names) {
         if (names.putIfAbsent(name, setting) != null || !Names.isLabel(name)) {
             add(
                     PATH,
                     setting,
-                    "no volume of its own can be named after it: " + name,
-                    "use a shorter path, that differs by letters or digits from other ones");
+                    "the volume name derived from the path is invalid or already in use: " + name,
+                    "use a shorter path that differs from the other paths in its letters or digits");
         }
     }
 
-    /** Looks at a path where something is mounted; false where it cannot be used. */
+    /** Validates a mount path, and returns whether it is usable. */
     boolean path(Setting<?> setting, String path) {
         if (!isMountPath(path)) {
             add(
                     PATH,
                     setting,
                     "'" + path + "' is not a valid mount path",
-                    "write an absolute one below the root such as \"/var/lib/" + settings.name() + "\"");
+                    "use an absolute path other than /, such as \"/var/lib/" + settings.name() + "\"");
             return false;
         }
         Setting<?> other = mounts.putIfAbsent(path, setting);
@@ -117,11 +117,11 @@ final class MountChecks extends ChecksBase {
             marks(setting, file);
         }
         if (last != null && bytes > SizeRules.MOST) {
-            add(SizeRules.CONFIG_MAP, last, "the files have " + bytes + " bytes", "put large files into the image");
+            add(SizeRules.CONFIG_MAP, last, "the files total " + bytes + " bytes", "put large files into the image");
         }
     }
 
-    /** @param keys those of the files before, which the path must not share */
+    /** @param keys the ConfigMap keys that are already in use */
     private boolean filePath(Setting<?> setting, String path, Map<String, Setting<?>> keys) {
         if (!path(setting, path)) {
             return false;
@@ -135,7 +135,7 @@ final class MountChecks extends ChecksBase {
                 PATH,
                 setting,
                 other == null
-                        ? "'" + key + "' is not a valid key of a ConfigMap"
+                        ? "'" + key + "' is not a valid ConfigMap key"
                         : other + " has the same key '" + key + "'",
                 "use letters, digits, '-', '_' and '.' in the path, and paths that differ by more than '/'"
                         + " and '.'");
@@ -151,7 +151,7 @@ final class MountChecks extends ChecksBase {
                 volume(setting, file.name(), names);
             }
             if (file.key() == null) {
-                // All of them are mounted.
+                // The whole Secret is mounted.
                 objectName(setting, file.object());
             } else {
                 keyOfObject(setting, file.object(), file.key());
@@ -165,15 +165,15 @@ final class MountChecks extends ChecksBase {
                 add(
                         FILE_MARK_UNUSED,
                         setting,
-                        "the text has no placeholder " + ProcessPlanner.mark(entry.getKey()),
-                        "write it where the text belongs, or leave its value out");
+                        "the file has no placeholder " + ProcessPlanner.mark(entry.getKey()),
+                        "add the placeholder to the file, or remove its value");
             }
             if (entry.getValue().isAboutReader()) {
                 add(
                         PeerRules.MALFORMED,
                         setting,
-                        entry.getValue() + ": all members read one file, and Kubernetes puts nothing into it",
-                        "give it as a variable or an argument: .env(name, Peers.self(...))");
+                        entry.getValue() + ": all pods read the same file, and Kubernetes does not expand variables in it",
+                        "pass it as an environment variable or an argument: .env(name, Peers.self(...))");
             } else {
                 peers.accept(setting, entry.getValue());
             }
@@ -186,8 +186,8 @@ final class MountChecks extends ChecksBase {
                         FILE_MARK,
                         setting,
                         "there is no value for the placeholder "
-                                + (close < 0 ? "@{ without an end" : ProcessPlanner.mark(name)),
-                        "pass Map.of(\"" + name + "\", Peers.all(...)) as third argument");
+                                + (close < 0 ? "@{ without a closing brace" : ProcessPlanner.mark(name)),
+                        "pass Map.of(\"" + name + "\", Peers.all(...)) as the third argument");
             }
         }
     }

@@ -1,8 +1,8 @@
 package dev.statefulstack.stack;
 
 /**
- * An image whose contract the user named, because its name does not show it.
+ * A custom image, with the official image that the user declared it compatible with.
  *
- * @param <C> the system's type of contracts
+ * @param <C> the system's type that describes an official image
  */
 public record NamedImage<C>(String image, C contract) {}

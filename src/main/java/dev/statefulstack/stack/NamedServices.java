@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the Services that manifests name with their namespace, in variables, arguments and files alike. */
+/** Finds namespace-qualified Service names in manifests: in environment variables, arguments and files. */
 final class NamedServices {
-    /** Behind the namespace in a Service's name: Kubernetes DNS specification, 2.3. */
+    /** Follows the namespace in a Service's DNS name. Source: Kubernetes DNS specification, 2.3. */
     private static final String BEHIND = ".svc";
 
-    /** What follows where the Service may be in any cluster: Kubernetes enhancement 1645, Multi-Cluster Services API. */
+    /** The domain of multi-cluster Services. Source: KEP-1645, Multi-Cluster Services API. */
     private static final String OF_ALL_CLUSTERS = ".clusterset.local";
 
     private final Set<ServiceName> full = new LinkedHashSet<>();
@@ -33,12 +33,12 @@ final class NamedServices {
         }
     }
 
-    /** In a text alone. */
+    /** Searches a single string. */
     NamedServices(String text) {
         check(text);
     }
 
-    /** {@code kafka.production.svc}, with or without the cluster's domain. */
+    /** Returns names such as {@code kafka.production.svc}, with or without the cluster domain. */
     Set<ServiceName> full() {
         return full;
     }
@@ -47,7 +47,7 @@ final class NamedServices {
         return full.contains(service) || maybe.contains(service);
     }
 
-    /** Those behind the name, which is one of {@link #full()}. */
+    /** Returns the ports that are used with a Service of {@link #full()}. */
     Set<String> ports(ServiceName service) {
         return ports.getOrDefault(service, Collections.emptySet());
     }
@@ -61,7 +61,7 @@ final class NamedServices {
         return namespaces;
     }
 
-    /** {@code kafka.production:9092}, which is the name of a host on the internet where there is no such namespace. */
+    /** Returns names such as {@code kafka.production:9092}, which are external hosts unless that namespace exists. */
     Set<ServiceName> maybe() {
         return maybe;
     }
@@ -69,7 +69,7 @@ final class NamedServices {
     private void check(Node node) {
         if (node instanceof MapNode map) {
             for (MapNode.Entry entry : map.entries()) {
-                // Labels and annotations are for people and tools: a reason to allow a rule may name anything.
+                // Skip metadata: labels and annotations, such as the reason for allowing a rule, can mention any name.
                 if (!(entry.value() instanceof MapNode) || !entry.key().text().equals("metadata")) {
                     check(entry.value());
                 }
@@ -101,7 +101,7 @@ final class NamedServices {
         }
     }
 
-    /** What stands behind the colon after the cluster's domain; empty where there is none. */
+    /** Returns the port after the cluster domain; empty if there is none. */
     private static String port(String text, int start) {
         int colon = start;
         while (colon < text.length() && (isOfLabel(text.charAt(colon)) || text.charAt(colon) == '.')) {
@@ -114,7 +114,7 @@ final class NamedServices {
         return colon < text.length() && text.charAt(colon) == ':' ? text.substring(colon + 1, end) : "";
     }
 
-    /** Adds the Service whose namespace ends there; null where there is none. */
+    /** Adds and returns the Service whose namespace ends at {@code end}; null if there is none. */
     private static @Nullable ServiceName add(String text, int end, Set<ServiceName> names) {
         int namespace = beginOfLabel(text, end);
         int service = beginOfLabel(text, namespace - 1);
@@ -129,7 +129,7 @@ final class NamedServices {
         return null;
     }
 
-    /** Where the label begins that ends there; the end itself where there is none. */
+    /** Returns the start of the DNS label that ends at {@code end}; {@code end} if there is none. */
     private static int beginOfLabel(String text, int end) {
         int start = end;
         while (start > 0 && isOfLabel(text.charAt(start - 1))) {
@@ -138,7 +138,7 @@ final class NamedServices {
         return start;
     }
 
-    /** {@code $(CLUSTER)-kafka}, whose name is only known when the pod runs. */
+    /** Matches names such as {@code $(CLUSTER)-kafka}, which are known only at run time. */
     private static boolean isBehindVariable(String text, int start) {
         return text.charAt(start) == '-' || (start > 0 && ")}".indexOf(text.charAt(start - 1)) >= 0);
     }

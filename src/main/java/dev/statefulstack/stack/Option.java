@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that users can say about a stack, by the name of the method that says it.
+ * The key of a stack option, named after the method that sets it.
  *
  * @param <T> type of the value
  */
@@ -16,7 +16,7 @@ public final class Option<T> {
     private final @Nullable Items<T> items;
 
     /**
-     * The named things in a value.
+     * The named items in a value, such as users.
      *
      * @param noun their plural, for findings
      */
@@ -33,18 +33,18 @@ public final class Option<T> {
     }
 
     /**
-     * An option whose value holds named things, such as users. If a later call replaces the value and lacks some of them,
-     * the stack gets a warning with their names. A call under {@linkplain #called another name}, such as
-     * {@code withoutPlain}, drops them on purpose.
+     * Creates an option whose value contains named items, such as users. If a later call replaces the value and omits some of them, the
+     * stack gets a warning that lists them. A call under {@linkplain #called another name}, such as {@code withoutPlain}, drops them
+     * without a warning.
      *
-     * @param noun their plural
-     * @param names they are printed, so they hold no secret values
+     * @param noun the items' plural
+     * @param names returns the items' names. They are printed, so they must not contain secrets
      */
     public static <T> Option<T> holding(String method, String noun, Function<T, Collection<String>> names) {
         return new Option<>(method, null, new Items<>(noun, names));
     }
 
-    /** The same option said by another method, which findings then quote. */
+    /** Returns an alias of this option for another method, whose name findings then quote. */
     public Option<T> called(String method) {
         return new Option<>(method, this, null);
     }
@@ -59,7 +59,7 @@ public final class Option<T> {
         return items;
     }
 
-    /** What settings are filed under. */
+    /** Returns the option that settings are stored under, resolving an alias. */
     Option<T> key() {
         return other == null ? this : other;
     }

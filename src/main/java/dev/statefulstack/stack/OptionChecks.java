@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Client;
@@ -20,52 +21,52 @@ import dev.statefulstack.rules.NameRules;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** Looks for what is wrong with the options that every stack has, each by itself. */
+/** Validates each of the options that all stacks share. */
 final class OptionChecks extends ChecksBase {
     private static final Rule NULL =
-            Rule.fatal("null-argument", "nothing can be computed from a missing value", "statefulstack");
+            Rule.fatal("null-argument", "manifests cannot be generated from a missing value", "statefulstack");
     private static final Rule TEXT = Rule.fatal(
             "text-not-unicode",
-            "half a character or a NUL cannot be passed to a process",
+            "an unpaired surrogate or a NUL character cannot be passed to a process",
             "Unicode, surrogate pairs; execve(2)");
     private static final Rule NAMESPACE_DEFAULT = Rule.info(
             "namespace-default",
-            "the namespace is part of the DNS name of every member, so moving to another one later means a new cluster",
+            "the namespace is part of every member's DNS name, so changing it later creates a new cluster",
             "statefulstack");
     private static final Rule SECRET = Rule.info(
             "secret-name-unusual",
-            "this is the name of a Secret; a password in its place would be in the manifests, and the pods would wait",
+            "the argument is a Secret name; a password passed here would appear in the manifests, and the pods would not start",
             "statefulstack");
     private static final Rule REPLICAS = Rule.fatal(
             "replicas-out-of-range",
-            "a stack has at least one member, and thousands are most likely a typing error",
+            "a stack needs at least one member, and thousands are most likely a typo",
             "statefulstack");
     private static final Rule ORDINAL = Rule.fatal(
             "first-ordinal-out-of-range",
-            "ordinals are whole numbers from 0 on, with at most 32 bits",
+            "ordinals are non-negative 32-bit integers",
             "kubernetes/kubernetes pkg/apis/apps/validation/validation.go ValidateStatefulSetSpec");
     private static final Rule VERSION = Rule.fatal(
             "kubernetes-version-unknown",
-            "the manifests depend on the version, and below " + KubernetesVersion.FLOOR
-                    + " spec.ordinals and the claims' retention policy are not there",
+            "the manifests depend on the version, and Kubernetes before " + KubernetesVersion.FLOOR
+                    + " lacks spec.ordinals and the PVC retention policy",
             "kubernetes/enhancements KEP-3335, KEP-1847");
     static final Rule ORDINAL_LABEL = Rule.fatal(
             "pod-index-label-missing",
-            "if a pod lacks the label, the variable is empty, so all members get the same number",
+            "without the label, the variable is empty, so all members get the same ID",
             "kubernetes/enhancements KEP-4017");
     private static final Rule LABEL =
-            Rule.fatal("label-illegal", "the API server refuses it", "apimachinery pkg/util/validation/validation.go");
+            Rule.fatal("label-illegal", "the API server rejects it", "apimachinery pkg/util/validation/validation.go");
     private static final Rule ALERT_LABEL = Rule.fatal(
             "alert-label-illegal",
-            "Prometheus 2 refuses all rules of the stack",
+            "Prometheus 2 rejects all alerting rules of the stack",
             "prometheus/common model/labels.go, LabelNameRE");
     private static final Rule LABEL_COMPUTED = Rule.fatal(
             "label-computed",
-            "selectors and tools depend on this label, and a StatefulSet's selector cannot change",
+            "selectors and tools depend on this label, and a StatefulSet's selector is immutable",
             "statefulstack");
     static final Rule IMAGE = Rule.fatal("image-illegal", "no node can pull it", "distribution/reference grammar");
 
-    /** Far beyond the newest version; more is a typing error. */
+    /** Far above the newest version, so a higher number is a typo. */
     private static final int NEWEST_MINOR = 99;
 
     private static final String LABEL_GRAMMAR =
@@ -99,7 +100,7 @@ final class OptionChecks extends ChecksBase {
     private void arguments() {
         for (Setting<?> setting : options.everything()) {
             if (setting.value() == null) {
-                add(NULL, setting, "an argument is null", "pass a value, or leave the call out");
+                add(NULL, setting, "an argument is null", "pass a value, or remove the call");
             }
             if (setting.isExplicit() && setting.value() instanceof Env.SecretKey secret) {
                 secretName(setting, secret.secret());
@@ -110,7 +111,7 @@ final class OptionChecks extends ChecksBase {
             }
             for (Object argument : setting.arguments()) {
                 if (argument instanceof String text && !Names.isUnicode(text)) {
-                    add(TEXT, setting, "a text holds half of a surrogate pair", "remove the broken character");
+                    add(TEXT, setting, "a string contains an unpaired surrogate", "remove the invalid character");
                 } else if (argument instanceof Env.SecretKey secret) {
                     new ClientChecks(settings, report).secret(setting, secret);
                 }
@@ -119,8 +120,8 @@ final class OptionChecks extends ChecksBase {
     }
 
     /**
-     * Most people call a Secret after its stack or what it holds. A single other word may be a password or a user, and is
-     * legal: then the pods wait for a Secret of that name.
+     * Secrets are usually named after their stack or their content. Any other single word is a valid name, but may be a password or a user
+     * name passed by mistake.
      */
     private void passwords(Setting<?> setting, SecretKeys keys) {
         String stack = settings.name();
@@ -135,9 +136,9 @@ final class OptionChecks extends ChecksBase {
                 add(
                         SECRET,
                         setting,
-                        "the pods need a Secret called '" + name + "'",
-                        "create it before the first apply: the command requirements shows how. If '" + name
-                                + "' is a password or a user, name the Secret that holds it instead");
+                        "the pods need a Secret named '" + name + "'",
+                        "create it before the first apply: statefulstack requirements shows how. If '" + name
+                                + "' is a password or a user name, pass the name of the Secret that contains it instead");
                 return;
             }
         }
@@ -157,7 +158,7 @@ final class OptionChecks extends ChecksBase {
                         NAMESPACE_DEFAULT,
                         namespace,
                         "the namespace is 'default'",
-                        "call .namespace(name) with the one that this environment has");
+                        "call .namespace(name) with the namespace of this environment");
             }
         }
         for (Setting<String> domain : options.given(Common.CLUSTER_DOMAIN)) {
@@ -167,7 +168,7 @@ final class OptionChecks extends ChecksBase {
                         NameRules.ILLEGAL,
                         domain,
                         "'" + value + "' is not a valid DNS domain",
-                        "use what the kubelet's clusterDomain says, such as cluster.local, without dots at the ends");
+                        "use the kubelet's clusterDomain, such as cluster.local, without leading or trailing dots");
             }
         }
         for (Setting<String> version : options.given(Common.KUBERNETES_VERSION)) {
@@ -204,7 +205,7 @@ final class OptionChecks extends ChecksBase {
     private void version(Setting<String> version, String value) {
         KubernetesVersion parsed = KubernetesVersion.parse(value);
         if (parsed == null || parsed.minor() > NEWEST_MINOR) {
-            add(VERSION, version, "'" + value + "' is not a valid Kubernetes version", "write one such as \"1.28\"");
+            add(VERSION, version, "'" + value + "' is not a valid Kubernetes version", "use a version such as \"1.28\"");
         } else if (!parsed.isAtLeast(KubernetesVersion.FLOOR)) {
             add(VERSION, version, value + " is older than " + KubernetesVersion.FLOOR, "upgrade the cluster first");
         }
@@ -219,7 +220,7 @@ final class OptionChecks extends ChecksBase {
         Setting<Integer> replicasSetting = options.setting(Common.REPLICAS);
         Setting<Integer> firstSetting = options.setting(Common.FIRST_ORDINAL);
         if (replicasSetting != null && (replicas < 1 || replicas > Identity.MOST_REPLICAS)) {
-            add(REPLICAS, replicasSetting, replicas + " members", "use a number from 1 to " + Identity.MOST_REPLICAS);
+            add(REPLICAS, replicasSetting, "the replica count is " + replicas, "use a number from 1 to " + Identity.MOST_REPLICAS);
         } else if (firstSetting != null && (first < 0 || first > Integer.MAX_VALUE - replicas)) {
             add(
                     ORDINAL,
@@ -251,7 +252,7 @@ final class OptionChecks extends ChecksBase {
         if (bytes == null) {
             add(AmountRules.ILLEGAL, setting, "'" + text + "' is not a positive, whole number of bytes", fix);
         } else if (Quantities.lacksUnit(bytes)) {
-            add(AmountRules.UNIT, setting, "'" + text + "' is " + bytes + " bytes", fix);
+            add(AmountRules.UNIT, setting, "'" + text + "' is " + Counts.of(bytes, "byte"), fix);
         }
     }
 
@@ -264,7 +265,7 @@ final class OptionChecks extends ChecksBase {
                         AmountRules.OVER_LIMIT,
                         setting,
                         "the request " + cpu.request() + " is above the limit " + cpu.limit(),
-                        "raise the limit, or leave it out");
+                        "raise the limit, or remove it");
             }
         }
     }
@@ -277,7 +278,7 @@ final class OptionChecks extends ChecksBase {
                 add(EnvRules.NAME, env, "'" + value.name() + "' is not a valid name for an environment variable", fix);
             }
             if (value.source() instanceof Env.Text text && text.text().indexOf('\0') >= 0) {
-                add(TEXT, env, "the value holds a NUL", "remove it: no process can be given one");
+                add(TEXT, env, "the value contains a NUL character", "remove it: environment variables cannot contain one");
             }
             if (value.source() instanceof Env.Text text && EnvRules.isPassword(value.name(), text.text())) {
                 add(
@@ -291,7 +292,7 @@ final class OptionChecks extends ChecksBase {
             } else if (value.source() instanceof Env.ConfigKey config) {
                 keyOfObject(env, config.configMap(), config.key());
             } else if (value.source() == Env.Self.ORDINAL) {
-                ordinal(env, "take the number from the end of $POD_NAME in a shell");
+                ordinal(env, "extract the ordinal from the end of $POD_NAME in a shell");
             } else if (value.source() == Env.Self.ZONE) {
                 zoneLabel(env);
             } else if (value.source() instanceof ClientView view) {
@@ -305,7 +306,7 @@ final class OptionChecks extends ChecksBase {
             unread(
                     name,
                     "no earlier call added '" + name.value() + "'",
-                    "check the name; computed variables cannot be removed");
+                    "check the name; generated variables cannot be removed");
         }
     }
 
@@ -316,7 +317,7 @@ final class OptionChecks extends ChecksBase {
                     EnvRules.ZONE_LABEL,
                     env,
                     "Kubernetes " + version + " does not label pods with the zone of their node",
-                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL + "\") if the cluster is as new");
+                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL + "\") if the cluster runs that version or later");
         }
     }
 
@@ -346,26 +347,26 @@ final class OptionChecks extends ChecksBase {
     }
 
     private void monitoring() {
-        Setting<?> said = settings.monitoring();
+        Setting<?> call = settings.monitoring();
         Watcher watcher = settings.watcher();
-        if (said == null || watcher == null) {
+        if (call == null || watcher == null) {
             return;
         }
-        watcher.labels().forEach((key, value) -> ownLabel(said, new KeyValue(key, value)));
+        watcher.labels().forEach((key, value) -> ownLabel(call, new KeyValue(key, value)));
         for (String namespace : watcher.namespaces()) {
             if (!Names.isLabel(namespace)) {
-                add(NameRules.ILLEGAL, said, "'" + namespace + "' is not a valid namespace", LABEL_GRAMMAR);
+                add(NameRules.ILLEGAL, call, "'" + namespace + "' is not a valid namespace", LABEL_GRAMMAR);
             }
         }
         watcher.alertLabels().forEach((name, value) -> {
             if (!name.matches("[a-zA-Z][a-zA-Z0-9_]*")) {
                 add(
                         ALERT_LABEL,
-                        said,
-                        "'" + name + "' is not a valid label of an alert",
+                        call,
+                        "'" + name + "' is not a valid alert label name",
                         "use letters, digits and '_', beginning with a letter");
             } else if (!Names.isUnicode(value)) {
-                add(TEXT, said, "a text holds half of a surrogate pair", "remove the broken character");
+                add(TEXT, call, "a string contains an unpaired surrogate", "remove the invalid character");
             }
         });
     }
@@ -384,7 +385,7 @@ final class OptionChecks extends ChecksBase {
 
     private boolean key(Setting<?> setting, String key, boolean isLegal) {
         if (!isLegal) {
-            add(LABEL, setting, "'" + key + "' is not a valid key", "write one such as team or example.com/team");
+            add(LABEL, setting, "'" + key + "' is not a valid key", "use a key such as team or example.com/team");
         }
         return isLegal;
     }
@@ -410,8 +411,8 @@ final class OptionChecks extends ChecksBase {
                 add(
                         IMAGE,
                         registry,
-                        "'" + registry.get().key() + "' is not the host of a registry",
-                        "write what images begin with, such as quay.io; it is docker.io where they begin with no host");
+                        "'" + registry.get().key() + "' is not a registry host",
+                        "use the host that the image names start with, such as quay.io, or docker.io for images without a host");
             }
         }
         clients();
@@ -421,20 +422,20 @@ final class OptionChecks extends ChecksBase {
         }
     }
 
-    /** What stands before the path of an image: a host, and perhaps a path. */
+    /** Validates a mirror: a host with an optional path. */
     private void registry(Setting<?> setting, String mirror) {
         int path = mirror.indexOf('/');
         String host = path < 0 ? mirror : mirror.substring(0, path);
         boolean isHost = host.contains(".") || host.contains(":") || host.equals("localhost");
         ImageReference image = ImageReference.parse(mirror + "/image");
-        // A colon stands before a port, or before a tag, which only images have.
+        // A colon after the host would start a tag.
         if (!isHost || image == null || mirror.indexOf(':', host.length()) >= 0) {
             add(
                     IMAGE,
                     setting,
-                    "'" + mirror + "' is not a registry that images can begin with",
-                    "write its host, with its path if it has one: registry.example.com/hub, without https://, a tag, or a"
-                            + " slash at the end");
+                    "'" + mirror + "' is not a valid registry mirror",
+                    "use a host with an optional path, such as registry.example.com/hub, without https://, a tag, or a"
+                            + " trailing slash");
         }
     }
 
@@ -455,8 +456,8 @@ final class OptionChecks extends ChecksBase {
         if (!settings.hasNetworkPolicies()) {
             unread(
                     options.setting(Common.CLIENTS),
-                    "a network policy would keep others out, and .withoutNetworkPolicy() leaves it out",
-                    "remove one of both calls");
+                    "it needs the NetworkPolicy, which .withoutNetworkPolicy() omits",
+                    "remove one of the two calls");
         }
     }
 }

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that a user said about one stack. Immutable: each change gives a copy. */
+/** The options of one stack, with the calls that set them. Immutable: each change returns a copy. */
 public final class Options {
     private final String stack;
     private final CallSite made;
     private final List<Entry> entries;
 
     /**
-     * What was said about one option. There are a few dozen of them: copies and scans beat those of a hash map.
+     * The settings of one option. A stack has only a few dozen entries, so a list is faster to copy and search than a hash map.
      *
-     * @param replaced the calls that later ones replaced, if the option is {@linkplain Option#holding holding} named things
+     * @param replaced the calls that later ones replaced, if the option {@linkplain Option#holding has named items}
      */
     private record Entry(Option<?> option, List<Setting<?>> settings, List<Setting<?>> replaced) {}
 
@@ -32,17 +32,17 @@ public final class Options {
         return options.set(Common.NAME, stack, options.made, stack);
     }
 
-    /** The same for other pods of the stack, which have a name of their own. */
+    /** Returns a copy with another name, for additional pods of the stack. */
     public Options called(String name) {
         return new Options(name, made, entries).set(Common.NAME, name, made, name);
     }
 
-    /** What is said of all stacks of an environment. */
+    /** Returns empty options for an environment. */
     static Options shared() {
         return new Options("", CallSite.ofUser(), List.of());
     }
 
-    /** The same where a stack of these options lives with others: what was said of all of them holds as well. */
+    /** Returns a copy with the environment's options applied. The stack's explicit settings take precedence. */
     Options within(Options shared) {
         Options all = this;
         for (Entry entry : shared.entries) {
@@ -78,24 +78,24 @@ public final class Options {
         return entries.isEmpty();
     }
 
-    /** The stack's name, or the text {@code null} where it was given none. */
+    /** Returns the stack's name, or the string {@code "null"} if it was null. */
     public String stack() {
         return stack;
     }
 
-    /** The line that made the stack. */
+    /** Returns the source location that created the stack. */
     CallSite made() {
         return made;
     }
 
-    /** A value that holds until the user says another. */
+    /** Sets a default, unless the option already has a value. */
     public <T> Options orElse(Option<T> option, T value) {
         return indexOf(option) >= 0
                 ? this
                 : with(option, List.of(new Setting<>(option, value, listOf(value), made, false)));
     }
 
-    /** Another value that holds until the user says one, in place of the earlier default. */
+    /** Replaces the default, unless the user has set the option. */
     public <T> Options withDefault(Option<T> option, T value) {
         return explicit(option) == null ? without(option).orElse(option, value) : this;
     }
@@ -122,7 +122,7 @@ public final class Options {
         return with(option, all);
     }
 
-    /** Adds, or stands in the place of what was said before with the same first argument. */
+    /** Adds a setting, or replaces an earlier one with the same first argument. */
     <T> Options put(Option<T> option, @Nullable T value, CallSite line, @Nullable Object... arguments) {
         List<Setting<?>> all = new ArrayList<>(all0(option));
         for (int i = 0; i < all.size(); i++) {
@@ -146,7 +146,7 @@ public final class Options {
         return with(option, kept, replaced);
     }
 
-    /** As if nothing had been said: a default holds again. */
+    /** Removes all settings of the option, so that a default can apply again. */
     <T> Options without(Option<T> option) {
         int index = indexOf(option);
         if (index < 0) {
@@ -163,30 +163,30 @@ public final class Options {
         return setting == null ? null : setting.value();
     }
 
-    /** The last value of an option that always has one. Findings about nulls come first, so there is one here. */
+    /** Returns the last value of an option that always has one. Null arguments are reported before this is called. */
     public <T> T get(Option<T> option) {
         return Objects.requireNonNull(find(option), option.method());
     }
 
-    /** The last value with what was typed, or null where the option was not used. */
+    /** Returns the last setting, or null if the option has none. */
     public <T> @Nullable Setting<T> setting(Option<T> option) {
         List<Setting<T>> all = all(option);
         return all.isEmpty() ? null : all.get(all.size() - 1);
     }
 
-    /** The same without defaults: null where the user said nothing. */
+    /** Returns the last setting if the user made it, or null for a default. */
     public <T> @Nullable Setting<T> explicit(Option<T> option) {
         Setting<T> setting = setting(option);
         return setting == null || !setting.isExplicit() ? null : setting;
     }
 
-    /** All values in the order in which they were said. */
+    /** Returns all settings, in call order. */
     @SuppressWarnings("unchecked") // with() files each setting under its own option
     public <T> List<Setting<T>> all(Option<T> option) {
         return (List<Setting<T>>) (List<?>) all0(option);
     }
 
-    /** The same without those that have a null argument, which has a finding of its own. */
+    /** Returns all settings except those with a null argument, which are reported separately. */
     public <T> List<Setting<T>> given(Option<T> option) {
         List<Setting<T>> given = new ArrayList<>();
         for (Setting<T> setting : all(option)) {
@@ -197,7 +197,7 @@ public final class Options {
         return given;
     }
 
-    /** The values without what was typed; values with a null argument are left out. */
+    /** Returns the values of {@link #given}. */
     public <T> List<T> values(Option<T> option) {
         List<T> values = new ArrayList<>();
         for (Setting<T> setting : given(option)) {
@@ -214,7 +214,7 @@ public final class Options {
         return everything;
     }
 
-    /** The options that hold named things and were called again. */
+    /** Returns the options with named items that a later call replaced. */
     List<Option<?>> calledAgain() {
         List<Option<?>> options = new ArrayList<>(0);
         for (Entry entry : entries) {
@@ -225,7 +225,7 @@ public final class Options {
         return options;
     }
 
-    /** The calls of one of {@link #calledAgain} that no longer count, oldest first. */
+    /** Returns the replaced calls of an option in {@link #calledAgain}, oldest first. */
     @SuppressWarnings("unchecked") // with() files each setting under its own option
     <T> List<Setting<T>> replaced(Option<T> option) {
         return (List<Setting<T>>) (List<?>) replaced0(option);

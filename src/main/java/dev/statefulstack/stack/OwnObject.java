@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object that the user adds to an environment, as it was when it was added.
+ * A snapshot of a custom object that the user added to an environment.
  *
- * @param root null where it cannot be read
- * @param findings from reading it; an error where there is no root
+ * @param root null if the object cannot be read
+ * @param findings the findings from reading it; includes an error if there is no root
  */
 record OwnObject(@Nullable MapNode root, List<Finding> findings, CallSite line) {
     private static final Rule UNREADABLE =
-            Rule.fatal("own-object-unreadable", "nothing can be written in its place", "statefulstack");
+            Rule.fatal("own-object-unreadable", "an object that cannot be read cannot be written to the output", "statefulstack");
 
     private static final String CALL = ".with(...)";
 
@@ -37,7 +37,7 @@ record OwnObject(@Nullable MapNode root, List<Finding> findings, CallSite line) 
         } catch (IllegalArgumentException e) {
             return unreadable(
                     String.valueOf(e.getMessage()),
-                    "pass an object of fabric8's model, or YAML with apiVersion, kind and metadata.name",
+                    "pass a fabric8 model object, or YAML with apiVersion, kind and metadata.name",
                     line);
         }
     }

@@ -40,8 +40,8 @@ final class OwnObjectChecks {
 
     private static final Rule GENERATED_NAME = Rule.warning(
             "own-object-generate-name",
-            "kubectl apply and Kustomize refuse an object without a name, and plan cannot compare it; only kubectl"
-                    + " create and hooks of Argo CD accept it",
+            "kubectl apply and Kustomize reject an object without a name, and plan cannot compare it; only kubectl"
+                    + " create and Argo CD hooks accept it",
             "kubernetes/kubernetes pull request 88998; kubernetes-sigs/kustomize issue 641; argoproj/argo-cd issue 1639");
 
     /** The namespace in {@code db.production} and {@code db-0.db-headless.production.svc}. */
@@ -53,7 +53,7 @@ final class OwnObjectChecks {
     private final Map<String, Run> runs = new HashMap<>();
 
     OwnObjectChecks(List<AnyStack> all) {
-        // Each stack makes a new Check for its system; the facts are the system's own.
+        // Each stack creates a new Check, so deduplicate them by class and facts.
         Map<List<Object>, Check> known = new LinkedHashMap<>();
         for (AnyStack stack : all) {
             Groups.add(stacks, stack.namespace(), stack);
@@ -65,7 +65,7 @@ final class OwnObjectChecks {
         acrossNamespaces = new Run(List.copyOf(all));
     }
 
-    /** Takes all custom objects of a namespace, before any findings are asked for. */
+    /** Registers the custom objects of a namespace. Call it for all namespaces before {@link #findings}. */
     void add(String namespace, List<Document> documents) {
         boolean looksOutside = documents.stream()
                 .anyMatch(document -> Inventory.isForPrometheus(document) || namesOther(document.root(), namespace));
@@ -95,7 +95,7 @@ final class OwnObjectChecks {
         return false;
     }
 
-    /** One run of all checks, made when its findings are first needed. Only they are kept. */
+    /** A lazy run of all checks. Only its findings are kept. */
     private final class Run {
         private final List<AnyStack> context;
         private final Map<String, List<Document>> objects = new LinkedHashMap<>();
@@ -141,7 +141,7 @@ final class OwnObjectChecks {
     }
 
     private static void metadata(Document document) {
-        // Nobody here knows which custom kinds are cluster-scoped; many of them say so in their names.
+        // The scope of a custom kind is unknown here, but many cluster-scoped kinds show it in their names.
         if (document.namespace().isEmpty()
                 && !Inventory.isBuiltIn(Nodes.text(document.root(), "apiVersion"))
                 && !document.kind().startsWith("Cluster")
@@ -149,8 +149,8 @@ final class OwnObjectChecks {
             document.report(
                     MAYBE_NAMESPACE,
                     "metadata",
-                    "it has no namespace, and is of a custom kind",
-                    "set metadata.namespace; if the kind belongs to the whole cluster, add the annotation "
+                    "the custom resource has no namespace",
+                    "set metadata.namespace; if the kind is cluster-scoped, add the annotation "
                             + Document.ALLOW + MAYBE_NAMESPACE.id());
         }
         if (document.name().isEmpty() && !OwnObject.name(document).isEmpty()) {
@@ -158,7 +158,7 @@ final class OwnObjectChecks {
                     GENERATED_NAME,
                     "metadata.generateName",
                     "it has the generateName '" + OwnObject.name(document) + "', and no name",
-                    "set metadata.name; for a hook of Argo CD in a folder without a kustomization.yaml, add the"
+                    "set metadata.name; for an Argo CD hook in a directory without a kustomization.yaml, add the"
                             + " annotation " + Document.ALLOW + GENERATED_NAME.id());
         }
     }
@@ -176,7 +176,7 @@ final class OwnObjectChecks {
                         DuplicateObjects.DUPLICATE.as(Severity.WARNING),
                         "",
                         document + " appears twice",
-                        "give one of them another name or namespace");
+                        "rename one of them, or move it to another namespace");
             }
         }
     }

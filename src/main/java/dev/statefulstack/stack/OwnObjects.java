@@ -23,17 +23,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The user's own objects of one namespace, or those of the whole cluster, in the place of a stack. */
+/** Presents the custom objects of one namespace, or the cluster-scoped ones, as a stack. */
 final class OwnObjects implements AnyStack {
     static final Rule NO_NAMESPACE = Rule.fatal(
             "own-object-without-namespace",
-            "kubectl would put it into the namespace that happens to be chosen when it is applied",
+            "kubectl would create it in the current context's namespace",
             "kubectl apply --help: --namespace");
 
-    /** The file that they get. */
+    /** The name of their output file. */
     private static final String NAME = "objects";
 
-    /** Source: {@code kubectl api-resources --namespaced=false} of Kubernetes 1.35, without what only the cluster makes. */
+    /** Source: {@code kubectl api-resources --namespaced=false} of Kubernetes 1.35, without kinds that only the cluster creates. */
     private static final List<String> OF_CLUSTER = List.of(
             "APIService",
             "CSIDriver",
@@ -64,7 +64,7 @@ final class OwnObjects implements AnyStack {
     private final OwnObjectChecks checks;
     private final List<Document> documents = new ArrayList<>();
 
-    /** What was found while the objects were read and placed. */
+    /** The findings from reading the objects and assigning their namespace. */
     private final List<Finding> mistakes = new ArrayList<>();
 
     private OwnObjects(String namespace, OwnObjectChecks checks) {
@@ -100,7 +100,7 @@ final class OwnObjects implements AnyStack {
                     OwnObject.title(document),
                     "it has no namespace, and "
                             + (namespaces.isEmpty()
-                                    ? "there is no stack that has one"
+                                    ? "there is no stack to inherit one from"
                                     : "the stacks have several: " + String.join(", ", namespaces)),
                     "set metadata.namespace",
                     object.line().toString()));
@@ -108,7 +108,7 @@ final class OwnObjects implements AnyStack {
         documents.add(document);
     }
 
-    /** In the namespace of the stacks, where they have only one and the object names none. */
+    /** Assigns the stacks' namespace, if they all share one and the object has none. */
     private static MapNode placed(MapNode root, Set<String> namespaces) {
         if (namespaces.size() != 1 || !isOfNamespace(root) || !(root.get("metadata") instanceof MapNode metadata)) {
             return root;
@@ -126,7 +126,7 @@ final class OwnObjects implements AnyStack {
         return new MapNode(entries, root.position());
     }
 
-    /** Whether it lacks the namespace that it must have. Of custom kinds, nobody here knows. */
+    /** Returns whether the object is namespaced but has no namespace. False for custom kinds, whose scope is unknown. */
     private static boolean isOfNamespace(MapNode root) {
         return Nodes.text(root, "metadata", "namespace").isEmpty()
                 && Inventory.isBuiltIn(Nodes.text(root, "apiVersion"))
@@ -218,7 +218,7 @@ final class OwnObjects implements AnyStack {
         };
     }
 
-    /** Nobody computes names for them. */
+    /** DNS records are not computed for custom objects. */
     @Override
     public List<DnsRecord> dns() {
         return List.of();
@@ -227,6 +227,6 @@ final class OwnObjects implements AnyStack {
     @Override
     public ClientView clientView() {
         throw new InvalidStackException(List.of(new Finding(
-                StackBase.NO_CLIENTS, NAME, "these are objects, and no stack", "ask the stack that clients use", "")));
+                StackBase.NO_CLIENTS, NAME, "custom objects have no client view", "call .clientView() on the stack that clients connect to", "")));
     }
 }

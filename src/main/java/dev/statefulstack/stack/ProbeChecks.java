@@ -8,24 +8,24 @@ import dev.statefulstack.plan.Probe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with the checks of a process. */
+/** Validates the probes of a container. */
 final class ProbeChecks extends ChecksBase {
     private static final Rule PROBE_PORT = Rule.fatal(
             "probe-port-unknown",
-            "the check never succeeds",
+            "the probe never succeeds",
             "pkg/probe; kubernetes/kubernetes pkg/kubelet/prober: a port by name is one of the container's");
     private static final Rule PROBE_INCOMPLETE = Rule.fatal(
             "probe-incomplete",
-            "the API server refuses it",
+            "the API server rejects it",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateHandler");
     private static final Rule PROBE_TIMING = Rule.fatal(
             "probe-timing-illegal",
-            "the API server refuses it",
+            "the API server rejects it",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateProbe");
     private static final Rule PROBE_REFERENCE = Rule.error(
             "probe-env-ref",
-            "Kubernetes does not replace variables in probes; a shell runs the text as a command that does not"
-                    + " exist, so it becomes empty and the check may pass for the wrong reason",
+            "Kubernetes does not expand $(NAME) in probes; a shell runs NAME as a command that does not"
+                    + " exist, so the value is empty and the probe may pass for the wrong reason",
             "kubernetes/kubernetes pkg/kubelet/prober/prober.go; kubernetes/api core/v1 ExecAction");
 
     private final Options options;
@@ -52,12 +52,12 @@ final class ProbeChecks extends ChecksBase {
             add(
                     PROBE_TIMING,
                     setting,
-                    "every " + probe.period() + " seconds, for " + probe.timeout() + " seconds, " + probe.failures()
-                            + " failures",
+                    "periodSeconds is " + probe.period() + ", timeoutSeconds is " + probe.timeout() + ", and failureThreshold is "
+                            + probe.failures(),
                     "use 1 or more for each");
         }
         if (!isComplete(probe.action())) {
-            add(PROBE_INCOMPLETE, setting, "a part of the check is null or empty", "say what it asks, and where");
+            add(PROBE_INCOMPLETE, setting, "an argument of the probe is null or empty", "pass its port, path or command");
             return;
         }
         String port = portOf(probe);
@@ -65,16 +65,16 @@ final class ProbeChecks extends ChecksBase {
             add(
                     PROBE_PORT,
                     setting,
-                    "the port '" + port + "' is one of UDP, and the kubelet connects by TCP",
-                    "name a port of TCP, or ask with a command: Probe.exec(...)");
+                    "the port '" + port + "' is a UDP port, but the kubelet probes over TCP",
+                    "use a TCP port, or run a command: Probe.exec(...)");
         } else if (port != null
                 && ports.stream().noneMatch(known -> known.name().equals(port))) {
             add(
                     PROBE_PORT,
                     setting,
-                    "there is no port '" + port + "'; there are "
+                    "there is no port '" + port + "'; the ports are "
                             + ports.stream().map(Port::name).toList(),
-                    "name one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
+                    "use one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
         }
         if (probe.action() instanceof Probe.Exec exec) {
             for (String word : exec.command()) {
@@ -83,8 +83,8 @@ final class ProbeChecks extends ChecksBase {
                         add(
                                 PROBE_REFERENCE,
                                 setting,
-                                "the command holds $(" + reference + ")",
-                                "let a shell read the variable: Probe.exec(\"sh\", \"-c\", \"... $" + reference
+                                "the command contains $(" + reference + ")",
+                                "read the variable in a shell: Probe.exec(\"sh\", \"-c\", \"... $" + reference
                                         + "\")");
                     }
                 }
@@ -96,7 +96,7 @@ final class ProbeChecks extends ChecksBase {
         return ports.stream().anyMatch(port -> port.name().equals(name) && port.protocol() == Port.Protocol.UDP);
     }
 
-    /** The liveness, where it is the same check as the readiness. */
+    /** Returns the liveness setting if it performs the same action as the readiness probe, or else null. */
     @Nullable
     Setting<?> livenessLikeReadiness() {
         Probe liveness = options.find(ProcessOptions.LIVENESS);

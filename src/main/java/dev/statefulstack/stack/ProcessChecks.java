@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with the options of {@link ProcessBase}. */
+/** Validates the options of {@link ProcessBase}. */
 public final class ProcessChecks extends ChecksBase {
     private static final Rule IMAGE =
             Rule.fatal("image-missing", "without an image there is nothing to run", "statefulstack");
@@ -32,19 +32,19 @@ public final class ProcessChecks extends ChecksBase {
             Rule.fatal("port-missing", "Services, probes and policies are computed from the ports", "statefulstack");
     private static final Rule NO_PROGRAM = Rule.fatal(
             "command-empty",
-            "the API server refuses a hook without a command, and no program has an empty name",
+            "the API server rejects a hook without a command, and an empty program name cannot be executed",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateExecAction; execve(2)");
     private static final Rule USER = Rule.fatal(
             "user-illegal",
-            "pods must not run as root here, and user ids have at most 31 bits",
+            "the pods must not run as root, and user IDs have at most 31 bits",
             "Pod Security Standards, restricted; kubernetes/kubernetes pkg/apis/core/validation");
     private static final Rule USER_UNKNOWN = Rule.warning(
             "user-unknown",
-            "pods must not run as root, so the kubelet refuses an image whose user is root or is given by name; and"
-                    + " without a group, volumes belong to root",
+            "the pods have runAsNonRoot, so the kubelet rejects an image whose user is root or not numeric; and"
+                    + " without fsGroup, root owns the volumes",
             "kubernetes/kubernetes pkg/kubelet/kuberuntime/security_context.go verifyRunAsNonRoot");
     private static final Rule SECONDS = Rule.fatal(
-            "seconds-out-of-range", "the time is negative, or longer than any process needs", "statefulstack");
+            "seconds-out-of-range", "the duration is negative, or longer than any process needs", "statefulstack");
 
     private static final long HIGHEST_USER = Integer.MAX_VALUE;
 
@@ -66,7 +66,7 @@ public final class ProcessChecks extends ChecksBase {
         this.mounts = new MountChecks(settings, report, this::peers);
     }
 
-    /** The rules that its findings name, with those of other classes. */
+    /** Returns the rules that these checks report, and those of the given classes. */
     public static List<Rule> rulesWith(Class<?>... others) {
         List<Rule> rules =
                 new ArrayList<>(Rule.in(ProcessChecks.class, MountChecks.class, ProbeChecks.class, SizeRules.class));
@@ -133,7 +133,7 @@ public final class ProcessChecks extends ChecksBase {
         }
     }
 
-    /** Looks at a command for a program in it. */
+    /** Validates that a command names a program. */
     public void program(@Nullable Setting<List<String>> setting) {
         if (setting != null && setting.value() != null) {
             program(setting, setting.value());
@@ -145,15 +145,15 @@ public final class ProcessChecks extends ChecksBase {
             add(
                     NO_PROGRAM,
                     setting,
-                    words.isEmpty() ? "the command is empty" : "the name of the program is empty",
-                    "write the program and its arguments, each as a text of its own, or leave the call out");
+                    words.isEmpty() ? "the command is empty" : "the program name is empty",
+                    "pass the program and each argument as separate strings, or remove the call");
         }
     }
 
     /**
-     * A shell's own <code>$(command)</code> is right where a shell runs; only what looks like a variable is judged.
+     * Validates references that look like variables. A shell's <code>$(command)</code> is valid where a shell runs it.
      *
-     * @param once whether the words are those of a task, which has fewer variables than members
+     * @param once whether the command belongs to a Job, which gets fewer variables than the members
      */
     private void references(Setting<?> setting, List<String> words, boolean once) {
         Set<String> defined = new HashSet<>(once ? List.of() : List.of(Env.OWN_NAME));
@@ -168,12 +168,11 @@ public final class ProcessChecks extends ChecksBase {
                 add(
                         EnvRules.UNDEFINED,
                         setting,
-                        "a Job is not given " + reference,
-                        "write the value itself: Jobs get only variables from Secrets and ConfigMaps, or they would"
-                                + " run again"
-                                + " with every other change");
+                        "a Job does not get the variable " + reference,
+                        "use the literal value: Jobs get only variables from Secrets and ConfigMaps, so that other changes do not"
+                                + " rerun them");
             } else if (!defined.contains(reference)) {
-                EnvRules.Unresolved unresolved = EnvRules.explain("the text", reference, defined, defined);
+                EnvRules.Unresolved unresolved = EnvRules.explain("the argument", reference, defined, defined);
                 if (unresolved.rule().equals(EnvRules.SHELL_SYNTAX) || EnvReferences.isVariable(reference)) {
                     add(unresolved.rule(), setting, unresolved.what(), unresolved.fix());
                 }
@@ -199,7 +198,7 @@ public final class ProcessChecks extends ChecksBase {
                 add(
                         NameRules.ILLEGAL,
                         setting,
-                        "'" + step.name() + "' is not a valid name for it",
+                        "'" + step.name() + "' is not a valid name for " + (once ? "a Job" : "an init container"),
                         "use up to " + most
                                 + " lower-case letters, digits and dashes, beginning and ending with a letter"
                                 + " or digit");
@@ -207,7 +206,7 @@ public final class ProcessChecks extends ChecksBase {
                 add(
                         NameRules.ILLEGAL,
                         setting,
-                        "the container of the members has the same name",
+                        "the main container has the same name",
                         "use a name that describes the command");
             }
             if (step.image() != null) {
@@ -229,19 +228,19 @@ public final class ProcessChecks extends ChecksBase {
             add(
                     USER_UNKNOWN,
                     null,
-                    "the stack has no user",
-                    "call .user(id) with the number that the image is made for");
+                    "the stack has no user ID",
+                    "call .user(id) with the numeric user ID that the image expects");
         } else if (setting.value() != null && (setting.value() < 1 || setting.value() > HIGHEST_USER)) {
-            add(USER, setting, "the user is " + setting.value(), "use a number from 1 to " + HIGHEST_USER);
+            add(USER, setting, "the user ID is " + setting.value(), "use a number from 1 to " + HIGHEST_USER);
         }
     }
 
-    /** Looks at a path where something is mounted; false where it cannot be used. */
+    /** Validates a mount path, and returns whether it is usable. */
     public boolean mountPath(Setting<?> setting, String path) {
         return mounts.path(setting, path);
     }
 
-    /** The liveness, where it is the same check as the readiness. */
+    /** Returns the liveness setting if it performs the same action as the readiness probe, or else null. */
     public @Nullable Setting<?> livenessLikeReadiness() {
         return new ProbeChecks(settings, report).livenessLikeReadiness();
     }
@@ -251,16 +250,16 @@ public final class ProcessChecks extends ChecksBase {
         return !ports.isEmpty();
     }
 
-    /** What the user said about the time to stop; null where it is the default. */
+    /** Returns the grace period's setting, or null for the default. */
     public @Nullable Setting<Integer> grace() {
         return options.setting(ProcessOptions.GRACE);
     }
 
-    /** Looks at a number of seconds. */
+    /** Validates a duration in seconds. */
     public void seconds(@Nullable Setting<Integer> setting) {
         Integer seconds = setting == null ? null : setting.value();
         if (seconds != null && (seconds < 0 || seconds > MOST_SECONDS)) {
-            add(SECONDS, setting, seconds + " seconds", "use a number from 0 to " + MOST_SECONDS);
+            add(SECONDS, setting, "the duration is " + seconds + " seconds", "use a number from 0 to " + MOST_SECONDS);
         }
     }
 }

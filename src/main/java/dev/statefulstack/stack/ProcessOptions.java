@@ -28,22 +28,22 @@ final class ProcessOptions {
     static final Option<Probe> LIVENESS = Option.of("liveness");
     static final Option<Integer> GRACE = Option.of("grace");
 
-    /** A text, followed at once by what is said about members, if anything. */
+    /** A literal string, followed by an optional peer list. */
     record Argument(String text, @Nullable Peers peers) {}
 
-    /** A file in the container, with what its marks stand for. */
+    /** A mounted file, with the values of its placeholders. */
     record File(String path, String text, Map<String, Peers> peers) {
         File {
             peers = Collections.unmodifiableMap(new TreeMap<>(peers));
         }
 
-        /** In the ConfigMap. */
+        /** Returns the file's ConfigMap key. */
         String key() {
             return Storage.Files.flat(path);
         }
     }
 
-    /** A writable directory that is forgotten with the pod. */
+    /** A writable emptyDir volume. */
     record Scratch(String path, String size) {
         String name() {
             return volume("scratch", path);

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a plan that follow from what {@link ProcessBase} asks. */
+/** Computes the parts of a plan from the options of {@link ProcessBase}. */
 public final class ProcessPlanner {
     private static final String CONFIG = "config";
 
@@ -46,7 +46,7 @@ public final class ProcessPlanner {
         return ports;
     }
 
-    /** The tag, where a label can hold it. */
+    /** Returns the image tag if it is a valid label value, or else null. */
     public @Nullable String version() {
         ImageReference image = Objects.requireNonNull(ImageReference.parse(settings.image()));
         String tag = image.tag();
@@ -81,25 +81,25 @@ public final class ProcessPlanner {
         return new Storage(claims, scratch, files);
     }
 
-    /** What runs before each member starts. */
+    /** Returns the init containers. */
     public List<Container.Step> before() {
         return options.values(ProcessOptions.BEFORE_START);
     }
 
-    /** What the user said about readiness, or this check where nothing was said. */
+    /** Returns the user's readiness probe, or else this default. */
     public @Nullable Probe readiness(@Nullable Probe otherwise) {
-        Probe said = options.find(ProcessOptions.READINESS);
-        return said == null ? otherwise : said;
+        Probe explicit = options.find(ProcessOptions.READINESS);
+        return explicit == null ? otherwise : explicit;
     }
 
-    /** What the user said, with these checks where nothing was said. */
+    /** Returns the user's probes, with these defaults. */
     public Lifecycle.Probes probes(@Nullable Probe startup, @Nullable Probe readiness) {
-        Probe said = options.find(ProcessOptions.STARTUP);
+        Probe explicit = options.find(ProcessOptions.STARTUP);
         return new Lifecycle.Probes(
-                said == null ? startup : said, readiness(readiness), options.find(ProcessOptions.LIVENESS));
+                explicit == null ? startup : explicit, readiness(readiness), options.find(ProcessOptions.LIVENESS));
     }
 
-    /** The first port for clients accepts connections; null where there is none. */
+    /** Returns a TCP probe of the first client port, or null if there is none. */
     public @Nullable Probe accepts() {
         return accepts(ports);
     }
@@ -130,7 +130,7 @@ public final class ProcessPlanner {
                         new ConfigData(configMap(), rolling).checksum());
     }
 
-    /** Of the variables and files tasks have those that stay the same when members are added. */
+    /** Jobs get only the variables and files that do not change with scaling. */
     private List<Task> tasks() {
         Container member = container().withEnv(referenced());
         Storage all = storage(List.of());
@@ -153,12 +153,12 @@ public final class ProcessPlanner {
         return List.copyOf(env.values());
     }
 
-    /** Whether a task has the variable too. */
+    /** Returns whether the variable comes from a Secret or ConfigMap, so that Jobs get it too. */
     static boolean isReferenced(Env variable) {
         return variable.source() instanceof Env.SecretKey || variable.source() instanceof Env.ConfigKey;
     }
 
-    /** A mark without a value stays: checks find it, and the user may have allowed it. */
+    /** Keeps a placeholder that has no value: a check reports it, and the user may have allowed that rule. */
     private static String filled(ProcessOptions.File file, Function<Peers, String> members) {
         String text = file.text();
         StringBuilder filled = new StringBuilder();

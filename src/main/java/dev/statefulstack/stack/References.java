@@ -13,33 +13,33 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds addresses that lead out of their environment. Who types {@code KAFKA.clientView()}, where {@code KAFKA} is what all
- * environments share, gets {@code kafka.default}.
+ * Finds addresses that point outside their environment. For example, {@code KAFKA.clientView()} on a base stack that all environments
+ * share returns {@code kafka.default}.
  *
- * <p>Texts may name Services that operators and other repositories make. So a Service that no stack has is a finding only
- * where a stack gave its address, or where another environment has a Service of that name.
+ * <p>Strings may reference Services from operators and other repositories. So a Service that no stack has is reported only if the address
+ * came from a client view, or if another environment has a Service with that name.
  */
 final class References {
     private static final String DNS = "Kubernetes documentation: DNS for Services and Pods";
 
     private static final Rule OTHER_NAMESPACE = Rule.error(
-                    "service-of-other-namespace", "the address leads to another cluster, or to none", DNS)
+                    "service-of-other-namespace", "the address points to a different cluster, or does not resolve", DNS)
             .replacing("peer-wrong-namespace");
     private static final Rule OTHER_ENVIRONMENT = Rule.warning(
-            "service-of-other-environment", "what is tried in one environment then reaches the data of the other", DNS);
+            "service-of-other-environment", "clients in one environment would read and write the data of another", DNS);
     private static final Rule NOT_THERE = Rule.warning(
-            "service-not-in-environment", "the name does not resolve, unless somebody else makes the Service", DNS);
+            "service-not-in-environment", "the name does not resolve, unless the Service is created elsewhere", DNS);
 
     private static final Rule KEPT_OUT = Rule.warning(
             "client-kept-out",
-            "the network policy drops its connections, which then time out",
+            "the NetworkPolicy drops the client's connections, which then time out",
             "Kubernetes documentation: Network Policies");
 
     private final List<EnvironmentServices> environments;
     private final boolean areAll;
     private final List<Finding> findings = new ArrayList<>();
 
-    /** @param areAll whether a Service that none of them has is nowhere in the project */
+    /** @param areAll whether these are all environments of the project */
     private References(List<EnvironmentServices> environments, boolean areAll) {
         this.environments = environments;
         this.areAll = areAll;
@@ -89,14 +89,14 @@ final class References {
                         stack,
                         service,
                         service + " has no port " + port + "; it has " + String.join(", ", open),
-                        "take the address from the very stack of this environment: options such as .tls(secret) change"
-                                + " it");
+                        "take the address from this environment's fully configured stack: options such as .tls(secret) change"
+                                + " the port");
             }
         }
     }
 
     private void keptOut(Links stack, Caller caller, String server, ServiceName service) {
-        String what = server + " lets only others connect";
+        String what = "the NetworkPolicy of " + server + " blocks this client";
         if (!stack.isCustom()) {
             add(
                     KEPT_OUT,
@@ -115,7 +115,7 @@ final class References {
                     caller,
                     what,
                     "call .clientsFrom(\"" + caller.namespace() + "\", " + label + " on " + server
-                            + ", or admit the pods with a NetworkPolicy in .with(...)"));
+                            + ", or allow the pods with a NetworkPolicy in .with(...)"));
         }
     }
 
@@ -134,7 +134,7 @@ final class References {
                             + ".svc");
         } else if (other != null) {
             if (Objects.requireNonNull(other.owner(service)).allows(OTHER_ENVIRONMENT)) {
-                // One Kafka for all test environments: its stack says so once.
+                // A stack that several environments share needs to allow the rule only once.
                 return;
             }
             add(
@@ -158,15 +158,15 @@ final class References {
             String allow = stack.isCustom()
                     ? "add the annotation " + Document.ALLOW + rule.id()
                     : ".allow(\"" + rule.id() + "\", reason)";
-            findings.addAll(stack.findings(rule, service, what, fix + "; if " + service + " is meant, " + allow));
+            findings.addAll(stack.findings(rule, service, what, fix + "; if " + service + " is intended, " + allow));
         }
     }
 
-    /** The one of that name in this environment: the nearest, or the first. */
+    /** Returns the Service with the same name in this environment, preferring the caller's namespace. */
     private static @Nullable ServiceName meant(EnvironmentServices environment, Links stack, ServiceName service) {
         ServiceName near = new ServiceName(service.name(), stack.stack().namespace());
         if (stack.services().contains(near)) {
-            // A stack that names one like itself elsewhere means that one: a mirror, or a collector that passes on.
+            // A reference to the stack's own name in another namespace is intentional: a mirror, or a forwarding collector.
             return null;
         }
         List<ServiceName> called = environment.called(service.name());

@@ -9,32 +9,32 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.rules.NameRules;
 import java.util.List;
 
-/** Looks for what does not fit the release that a stack takes over. */
+/** Validates that a stack matches the Helm release that it takes over. */
 public final class ReleaseChecks extends ChecksBase {
-    /** For systems, where their options ask for pods that no release has. */
+    /** Reported by systems whose options would create pods that the release does not have. */
     public static final Rule OTHER_PODS = Rule.fatal(
             "release-pods-differ",
-            "a volume belongs to a pod by the pod's name, so pods with other names begin with empty volumes",
+            "a PVC is matched to its pod by name, so pods with other names start with empty volumes",
             "Kubernetes documentation: StatefulSet, stable storage");
 
     private static final Rule NAME = Rule.warning(
             "release-name-differs",
-            "the volumes belong to pods whose names begin with the release's, so the cluster would begin empty",
+            "the PVC names contain the release's pod names, so the cluster would start with empty volumes",
             "bitnami/charts, common.names.fullname");
     private static final Rule IMAGE = Rule.error(
             "release-image-missing",
-            "the volumes hold data of the version that runs, and most servers cannot go back once a newer one has read it",
+            "the volumes contain data of the running version, and most servers cannot be downgraded after a newer version has opened it",
             "statefulstack");
     private static final Rule LABEL = Rule.error(
             "release-label-taken",
-            "the label is in the selector of the release's pods, so its value stays as it is",
+            "the label is in the selector of the release's pods, so its value cannot change",
             "bitnami/charts, kafka/templates/controller-eligible/statefulset.yaml");
 
     private ReleaseChecks(Settings settings, Report report) {
         super(settings, report);
     }
 
-    /** Looks at the options by themselves. */
+    /** Validates the options, before the plan is computed. */
     static void check(Settings settings, Report report) {
         Setting<BitnamiRelease> setting = settings.options().setting(Common.RELEASE);
         if (setting != null && setting.value() != null) {
@@ -49,22 +49,22 @@ public final class ReleaseChecks extends ChecksBase {
                     IMAGE,
                     setting,
                     "the stack would start " + settings.imageText() + " on the volumes of the release",
-                    "call .image(...) with the version that runs now, and upgrade on another day");
+                    "call .image(...) with the version that is running now, and upgrade in a separate change");
         }
         if (release.name().isEmpty() || !Names.isLabelValue(release.name())) {
             add(
                     NameRules.ILLEGAL,
                     setting,
-                    "'" + release.name() + "' is not a valid name of a release",
-                    "write the name that helm list shows");
+                    "'" + release.name() + "' is not a valid release name",
+                    "use the name that helm list shows");
         }
         Setting<Integer> ordinal = settings.options().explicit(Common.FIRST_ORDINAL);
         if (ordinal != null && ordinal.value() != null && ordinal.value() != 0) {
-            add(OTHER_PODS, ordinal, "the pods of a release count from 0", "leave the call out");
+            add(OTHER_PODS, ordinal, "the release's pod ordinals start at 0", "remove the call");
         }
     }
 
-    /** Looks at the names that follow from the options. */
+    /** Validates the names and labels in the plan. */
     static void check(StackBase<?> stack, Settings settings, Plan plan, Report report) {
         Setting<BitnamiRelease> setting = settings.options().setting(Common.RELEASE);
         if (setting != null) {
@@ -82,9 +82,9 @@ public final class ReleaseChecks extends ChecksBase {
             add(
                     NAME,
                     setting,
-                    "the chart calls the objects of this release '" + name + "', and the stack is called '"
+                    "the chart names the objects of this release '" + name + "', but the stack is named '"
                             + settings.name() + "'",
-                    "call the stack '" + name + "'; or, if the chart's fullnameOverride is '" + settings.name()
+                    "name the stack '" + name + "'; or, if the chart's fullnameOverride is '" + settings.name()
                             + "', .allow(\"" + NAME.id() + "\", reason)");
         }
         for (Setting<KeyValue> label : settings.options().given(Common.LABEL)) {

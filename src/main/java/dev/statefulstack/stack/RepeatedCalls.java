@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Warns where a second call of an option drops named things of the first, such as users. The last call still wins: programs
+ * Warns if a second call of an option drops named items of the first, such as users. The last call still wins, because programs
  * use that to override a shared stack.
  */
 final class RepeatedCalls extends ChecksBase {

@@ -8,49 +8,56 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Something that manifests need and do not contain. It must exist before they are applied, or their pods wait.
+ * A prerequisite: something that the manifests need but do not contain, such as a Secret. It must exist before the first apply.
  *
- * @param namespace empty for what a whole cluster shares
- * @param name empty where there is only one of the kind, and for the default storage class
- * @param value what else the {@link Kind} asks for; empty for nothing
- * @param keys of a Secret or a ConfigMap, each with what it holds; empty where all keys become files
- * @param stacks the names of those that need it
+ * @param kind the type of prerequisite
+ * @param namespace its namespace; empty if it is cluster-scoped
+ * @param name its name; empty for the default StorageClass, and for kinds that have no name
+ * @param value an additional detail, as documented for each {@link Kind}; empty if there is none
+ * @param keys the required keys of a Secret or ConfigMap, each with a description; empty if the whole object is mounted
+ * @param stacks the names of the stacks that need it
  */
 public record Requirement(
         Kind kind, String namespace, String name, String value, Map<String, String> keys, Set<String> stacks) {
-    /** The type of Secrets with a certificate, as cert-manager makes them. */
+    /** The type of TLS Secrets, as cert-manager creates them. */
     static final String TLS = "kubernetes.io/tls";
 
-    /** The type of Secrets with the credentials of a registry. */
+    /** The type of image pull Secrets. */
     static final String REGISTRY = "kubernetes.io/dockerconfigjson";
 
-    /** What it is, in the order in which it is best prepared. */
+    /** The type of a prerequisite. The constants are in the order in which to prepare them. */
     public enum Kind {
-        /** The oldest version of Kubernetes, as the value. */
+        /** A Kubernetes cluster. The value is the minimum version. */
         KUBERNETES,
-        /** OpenShift, which gives pods their users and groups. */
+        /** OpenShift, which assigns the pods' user and group IDs. */
         OPEN_SHIFT,
-        /** A registry of the user's, with the images in it. */
+        /** A registry mirror that contains the images. */
         REGISTRY,
         /** A network plugin that enforces NetworkPolicies. */
         NETWORK_POLICIES,
-        /** A kind of custom resources, with its {@code apiVersion} as the value. */
+        /** The CustomResourceDefinition (CRD) of a kind. The value is its {@code apiVersion}. */
         CUSTOM_RESOURCE,
-        /** A setting of the kernel on the nodes, with the least value. */
+        /** A kernel setting (sysctl) on the Kubernetes nodes. The value is its minimum. */
         NODE_SETTING,
-        /** A label on nodes, with its value; empty for any. */
+        /** A label on Kubernetes nodes. The value is the label's value, or empty for any. */
         NODE_LABEL,
-        /** A storage class, or without a name the cluster's default. */
+        /** A StorageClass. An empty name means the default StorageClass. */
         STORAGE_CLASS,
-        /** Volumes without a class, which somebody makes by hand, with their size. */
+        /** Statically provisioned PersistentVolumes without a StorageClass. The value is their size. */
         PERSISTENT_VOLUMES,
+        /** A PriorityClass. */
         PRIORITY_CLASS,
+        /** A cert-manager ClusterIssuer. */
         CLUSTER_ISSUER,
+        /** A Namespace. */
         NAMESPACE,
+        /** A cert-manager Issuer. */
         ISSUER,
+        /** A ServiceAccount. */
         SERVICE_ACCOUNT,
+        /** A ConfigMap. */
         CONFIG_MAP,
-        /** A Secret, with its type where that is not the usual one. */
+        /** A Secret. The value is its type, or empty for {@code Opaque}. */
         SECRET
     }
 
@@ -59,7 +66,7 @@ public record Requirement(
         stacks = Collections.unmodifiableSet(new TreeSet<>(stacks));
     }
 
-    /** A setting of the kernel that the nodes of a stack need. */
+    /** Creates the requirement of a minimum value for a kernel setting on a stack's Kubernetes nodes. */
     public static Requirement ofNodes(String setting, int least, String stack) {
         return new Requirement(
                 Kind.NODE_SETTING,
@@ -70,12 +77,12 @@ public record Requirement(
                 Collections.singleton(stack));
     }
 
-    /** Equal for what is about one thing; a Secret has one type, which not every use of it shows. */
+    /** Returns the key by which requirements are merged. It excludes a Secret's type, which not every reference reveals. */
     List<Object> identity() {
         return List.of(kind, namespace, name, kind == Kind.SECRET ? "" : value);
     }
 
-    /** All that is said about one thing, by thousands of stacks perhaps. */
+    /** Merges the requirements for one object, which can come from thousands of stacks. */
     static final class Joined {
         private final Requirement first;
         private final Map<String, String> keys = new TreeMap<>();
@@ -97,7 +104,7 @@ public record Requirement(
         }
     }
 
-    /** As the {@link Checklist} has it. */
+    /** Returns a description, with a command that creates or checks the prerequisite. */
     @Override
     public String toString() {
         return Checklist.entry(this);

@@ -26,24 +26,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what finished manifests need and do not contain, so that edits count. Only what no manifest shows comes from the
- * stacks: what the keys of Secrets hold, and settings of nodes.
+ * Finds the prerequisites of generated manifests. It reads the manifests, so that edits are included. The stacks supply only what
+ * manifests do not show: descriptions of Secret keys, and node settings.
  */
 final class Requirements {
     private static final String ZONE = "topology.kubernetes.io/zone";
 
     private final Map<List<Object>, Requirement.Joined> found = new HashMap<>();
 
-    /** All objects that are there: the manifests, and the Secrets that operators make of them. */
+    /** The objects that will exist: the manifests, and the Secrets that operators create from them. */
     private final Set<String> present = new HashSet<>();
 
-    /** What the keys of a Secret hold, by its namespace and name. */
+    /** The descriptions of each Secret's keys, by namespace and name. */
     private final Map<String, Map<String, String>> contents = new HashMap<>();
 
     /** The same by name and key, for copies of a Secret in other namespaces. */
     private final Map<String, String> originals = new HashMap<>();
 
-    /** Secrets of the type for certificates, by namespace and name. */
+    /** The TLS Secrets, by namespace and name. */
     private final Set<String> certificates = new HashSet<>();
 
     private Requirements() {}
@@ -94,7 +94,7 @@ final class Requirements {
                 originals.putIfAbsent(
                         id(key.secret(), key.key()),
                         keys instanceof Certificate made && made.issuer() != null
-                                ? "the certificate of the issuer "
+                                ? "the CA certificate of the issuer "
                                         + made.issuer().name()
                                         + ", which cert-manager writes into the Secret " + original
                                         + " after the first apply"
@@ -103,7 +103,7 @@ final class Requirements {
         }
     }
 
-    /** What a key holds where two stacks say so. */
+    /** Merges two descriptions of the same key. */
     private static String both(String first, String second) {
         return first.contains(second) ? first : second.contains(first) ? second : first + "; " + second;
     }
@@ -166,7 +166,7 @@ final class Requirements {
                     document.namespace(),
                     Nodes.text(secret, "name"),
                     Requirement.REGISTRY,
-                    Collections.singletonMap(".dockerconfigjson", "the credentials of the registry"),
+                    Collections.singletonMap(".dockerconfigjson", "the registry credentials"),
                     stack(document)));
         }
         String account = Nodes.text(template, "spec", "serviceAccountName");
@@ -194,7 +194,7 @@ final class Requirements {
                     source(document, kind, reference, Collections.singletonMap(Nodes.text(reference, "key"), holds));
                 }
             }
-            // Pods get it from their node.
+            // The pod's zone label is copied from its node.
             if (Nodes.text(from, "fieldRef", "fieldPath").equals("metadata.labels['" + ZONE + "']")) {
                 nodeLabel(document, ZONE, "");
             }
@@ -231,7 +231,7 @@ final class Requirements {
         return keys;
     }
 
-    /** Where the containers have the file that a volume calls so; copies keep the name in another volume. */
+    /** Describes where a volume's file is mounted. A null volume matches any, because copies keep their name in another volume. */
     private static String file(Workload workload, @Nullable String volume, String path) {
         for (MapNode container : workload.containers()) {
             for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
@@ -245,9 +245,9 @@ final class Requirements {
     }
 
     /**
-     * Adds a Secret or a ConfigMap, unless it is among the manifests or pods can do without it.
+     * Adds a Secret or ConfigMap, unless it is among the manifests or the reference is optional.
      *
-     * @param keys that are read, each with what it is used for; empty for all that there are
+     * @param keys the keys that are read, each with its use; empty for all keys
      */
     private void source(Document document, Kind kind, @Nullable Node reference, Map<String, String> keys) {
         if (reference == null) {
@@ -327,7 +327,7 @@ final class Requirements {
         }
     }
 
-    /** Adds what a whole cluster shares. */
+    /** Adds a cluster-scoped requirement. */
     private void add(Document document, Kind kind, String name, String value) {
         add(new Requirement(kind, "", name, value, Collections.emptyMap(), stack(document)));
     }

@@ -1,6 +1,6 @@
 package dev.statefulstack.stack;
 
-/** A Service as other namespaces name it: {@code kafka.production}. */
+/** A Service's namespace-qualified name: {@code kafka.production}. */
 record ServiceName(String name, String namespace) {
     @Override
     public String toString() {

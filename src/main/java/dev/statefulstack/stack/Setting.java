@@ -16,24 +16,24 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One value of an option, with what the user typed and where.
+ * One value of an option, with the arguments and the source location of the call that set it.
  *
  * @param <T> type of the value
  */
 public final class Setting<T> {
-    /** Characters of an argument that are worth being shown. */
+    /** Findings truncate an argument after this many characters. */
     private static final int LONGEST = 100;
 
     private final Option<T> option;
     private final @Nullable T value;
     private final List<@Nullable Object> arguments;
     private final CallSite origin;
-    private final boolean said;
+    private final boolean explicit;
     private final boolean shared;
 
-    /** @param said false for a default */
-    Setting(Option<T> option, @Nullable T value, List<@Nullable Object> arguments, CallSite origin, boolean said) {
-        this(option, value, arguments, origin, said, false);
+    /** @param explicit false for a default */
+    Setting(Option<T> option, @Nullable T value, List<@Nullable Object> arguments, CallSite origin, boolean explicit) {
+        this(option, value, arguments, origin, explicit, false);
     }
 
     private Setting(
@@ -41,44 +41,44 @@ public final class Setting<T> {
             @Nullable T value,
             List<@Nullable Object> arguments,
             CallSite origin,
-            boolean said,
+            boolean explicit,
             boolean shared) {
         this.option = option;
         this.value = value;
         this.arguments = arguments;
         this.origin = origin;
-        this.said = said;
+        this.explicit = explicit;
         this.shared = shared;
     }
 
-    /** The same, said of all stacks of an environment. */
+    /** Returns a copy that is marked as an environment's setting. */
     Setting<T> ofEnvironment() {
-        return new Setting<>(option, value, arguments, origin, said, true);
+        return new Setting<>(option, value, arguments, origin, explicit, true);
     }
 
-    /** The same for a finding that must not show this argument. */
+    /** Returns a copy that masks this argument in findings. */
     Setting<T> hiding(String argument) {
         List<@Nullable Object> shown = new ArrayList<>(arguments);
         shown.replaceAll(each -> argument.equals(each) ? Redactor.MASK : each);
-        return new Setting<>(option, value, shown, origin, said, shared);
+        return new Setting<>(option, value, shown, origin, explicit, shared);
     }
 
-    /** Whether it was said of all stacks of an environment. */
+    /** Returns whether the setting comes from the environment. */
     boolean isShared() {
         return shared;
     }
 
-    /** Whether the user said it, and not the system. */
+    /** Returns whether the user set it; false for a default. */
     boolean isExplicit() {
-        return said;
+        return explicit;
     }
 
-    /** Null when an argument was null; findings tell the user so. */
+    /** Returns null if an argument was null, which a finding reports. */
     public @Nullable T value() {
         return value;
     }
 
-    /** The value where {@link Options#given} has shown that there is one. */
+    /** Returns the value of a setting from {@link Options#given}, which is never null. */
     public T get() {
         return Objects.requireNonNull(value);
     }
@@ -88,7 +88,7 @@ public final class Setting<T> {
         return arguments.get(index);
     }
 
-    /** The texts that were typed, from one argument on. */
+    /** Returns the call's arguments as strings, starting at this index. */
     public List<String> texts(int from) {
         List<String> texts = new ArrayList<>();
         for (Object argument : arguments.subList(from, arguments.size())) {
@@ -115,7 +115,7 @@ public final class Setting<T> {
                 origin.toString());
     }
 
-    /** A message about this call without the secrets of its arguments, which it may quote in any form. */
+    /** Removes the secrets in this call's arguments from a message, which may quote them in any form. */
     private String redacted(String message) {
         List<Node> words = new ArrayList<>();
         for (Object argument : arguments) {
@@ -138,17 +138,17 @@ public final class Setting<T> {
                 : Redactor.secrets(words);
     }
 
-    /** As the user typed it, but for passwords: {@code .env("LOG_LEVEL", "debug")}. */
+    /** Returns the call with passwords masked: {@code .env("LOG_LEVEL", "debug")}. */
     @Override
     public String toString() {
         return text(false);
     }
 
-    /** @param secret whether the last argument must not reach a log, whatever it is called */
+    /** @param secret whether to mask the last argument regardless of its name */
     private String text(boolean secret) {
         List<List<Span>> secrets = secrets();
         if (option == Common.NAME) {
-            // It is given to the factory, of which a stack knows nothing.
+            // The name is an argument of the factory method, whose name is unknown here.
             Object name = arguments.get(0);
             return name == null ? "the name null" : "the name \"" + name + '"';
         }
@@ -177,7 +177,7 @@ public final class Setting<T> {
         return text.append(')').toString();
     }
 
-    /** Whether it is a variable or a setting with its value. The name of a Secret and its key are not. */
+    /** Returns whether the arguments are a name and a literal value, rather than a Secret name and a key. */
     private boolean isNamed() {
         return (option == Common.ENV
                         || value instanceof KeyValue
@@ -187,7 +187,7 @@ public final class Setting<T> {
                 && arguments.get(1) instanceof String;
     }
 
-    /** Whole files are arguments too. */
+    /** Truncates an argument, which can be a whole file. */
     private static String firstLine(String text) {
         int line = text.indexOf('\n');
         int end = Math.min(line < 0 ? text.length() : line, LONGEST);

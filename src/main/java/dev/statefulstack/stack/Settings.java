@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The options as a system reads them: with a type, a default, and ready for the plan. */
+/** A typed view of a stack's options, with defaults applied, for planners and checks. */
 public final class Settings {
     private final Options options;
 
@@ -40,12 +40,12 @@ public final class Settings {
         this.options = options;
     }
 
-    /** The image of a stack, whatever else is wrong or missing. */
+    /** Returns a stack's image without validating the stack. */
     public static String imageOf(StackBase<?> stack) {
         return stack.options().get(Common.IMAGE);
     }
 
-    /** Everything that was said, for the system's own options. */
+    /** Returns all options, for reading the system-specific ones. */
     public Options options() {
         return options;
     }
@@ -66,18 +66,18 @@ public final class Settings {
         return options.get(Common.IMAGE);
     }
 
-    /** The image as it was typed; {@code null} in words where it was null, which findings say. */
+    /** Returns the image for messages: the string {@code "null"} if the argument was null. */
     public String imageText() {
         return String.valueOf(options.find(Common.IMAGE));
     }
 
-    /** What the image's name says; null where it is no image. */
+    /** Returns the parsed image, or null if it is missing or invalid. */
     public @Nullable ImageReference imageReference() {
         String image = options.find(Common.IMAGE);
         return image == null ? null : ImageReference.parse(image);
     }
 
-    /** The contract that the user named for the image; null where there is none, or the image is another by now. */
+    /** Returns the official image that the user declared the image compatible with; null if none, or if the image changed since. */
     public <C> @Nullable C contract(Option<NamedImage<C>> option) {
         NamedImage<C> named = options.find(option);
         return named != null && named.image().equals(options.find(Common.IMAGE)) ? named.contract() : null;
@@ -98,7 +98,7 @@ public final class Settings {
         return all == null && single.isEmpty() ? Registries.NONE : new Registries(all == null ? "" : all, single);
     }
 
-    /** Null where what the user said is no version. */
+    /** Returns null if the version is invalid. */
     public @Nullable KubernetesVersion kubernetesVersion() {
         String text = options.find(Common.KUBERNETES_VERSION);
         return text == null ? null : KubernetesVersion.parse(text);
@@ -108,17 +108,17 @@ public final class Settings {
         return new Dns(site());
     }
 
-    /** The release whose volumes the members go on with; null for a cluster of its own. */
+    /** Returns the Helm release that the stack takes over, or null. */
     public @Nullable BitnamiRelease release() {
         return options.find(Common.RELEASE);
     }
 
-    /** The certificate in a Secret, which the user's issuer makes where there is one. */
+    /** Returns the certificate in this Secret, with the user's cert-manager issuer if there is one. */
     public Certificate certificate(String secret, List<String> names, Set<Certificate.Need> needs) {
         return new Certificate(secret, names, needs, options.find(Common.ISSUER));
     }
 
-    /** The user that the members run as: the image's own, or the one that the files of a release belong to. */
+    /** Returns the members' user ID: the image's, or Bitnami's if the stack takes over a release and its files. */
     public long user(long ofImage) {
         return release() == null ? ofImage : BitnamiRelease.USER;
     }
@@ -133,7 +133,7 @@ public final class Settings {
         return options.get(Common.STORAGE).size();
     }
 
-    /** The claim for a member's data. */
+    /** Returns the volumeClaimTemplate for the members' data. */
     public Storage.Claim claim(String name, String mountPath) {
         Common.Disk disk = options.get(Common.STORAGE);
         String storageClass = disk.storageClass() == null ? options.find(Common.STORAGE_CLASS) : disk.storageClass();
@@ -141,7 +141,7 @@ public final class Settings {
     }
 
     /**
-     * The plan of these parts, with all that no system has to know.
+     * Returns a plan of these parts, with the options that all stacks share.
      *
      * @param version of the system, or null when it is not known
      */
@@ -173,7 +173,7 @@ public final class Settings {
         return new Plan(site(), labels, placement, protection, parts);
     }
 
-    /** A single group with its names, its client Service called like the stack, and its guard. */
+    /** Returns the plan of a single group, with its headless Service, its client Service and its safeguards. */
     public Plan plan(String system, @Nullable String version, Group group) {
         Identity identity = group.identity();
         List<Port> reachable = new ArrayList<>(Port.withRole(group.ports(), Port.Role.CLIENT));
@@ -196,18 +196,17 @@ public final class Settings {
                 : about.finding(rule, name(), what, fix);
     }
 
-    /** The call that asks for monitoring; null where the stack has none. */
+    /** Returns the call that enables monitoring, or null if it is disabled. */
     public @Nullable Setting<?> monitoring() {
         return watcher() == null ? null : options.setting(Common.MONITORING);
     }
 
     @Nullable
     Watcher watcher() {
-        Optional<Watcher> said = options.find(Common.MONITORING);
-        return said == null ? null : said.orElse(null);
+        Optional<Watcher> monitoring = options.find(Common.MONITORING);
+        return monitoring == null ? null : monitoring.orElse(null);
     }
 
-    /** Whether the ports of members are guarded. */
     public boolean hasNetworkPolicies() {
         return Boolean.TRUE.equals(options.find(Common.NETWORK_POLICY));
     }
@@ -225,7 +224,7 @@ public final class Settings {
         return options.setting(Common.FIRST_ORDINAL);
     }
 
-    /** What was said about volumes, of which there is nothing where the system has no default. */
+    /** Returns null if the user set no storage and the system has no default. */
     public @Nullable Setting<?> storageSetting() {
         return options.setting(Common.STORAGE);
     }
@@ -247,10 +246,7 @@ public final class Settings {
         return options.given(Common.ENV);
     }
 
-    /**
-     * What was said of all pods. A stack's own annotations are for its members: on the pods of its Jobs they would run these
-     * again.
-     */
+    /** Returns only the environment's values. A stack's pod annotations are not put on Job pods, where they would rerun the Jobs. */
     private Map<String, String> ofEnvironment(Option<KeyValue> option) {
         Map<String, String> map = new TreeMap<>();
         for (Setting<KeyValue> setting : options.given(option)) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import java.util.ArrayList;
@@ -13,18 +14,18 @@ import java.util.Map;
  * Finds environments that write the same objects into one cluster, such as a {@code production()} that returns the stacks of
  * {@code staging}.
  *
- * <p>Equal names alone say nothing: where each environment is a cluster of its own, namespaces are mostly the same in all of
- * them, and so are whole stacks in the clusters of two regions. But nobody calls a namespace of the production cluster
- * {@code staging}. So what counts is whether the name of the namespace fits one of the environments better than the other.
+ * <p>Equal names alone prove nothing: environments in separate clusters often use the same namespaces, and even the same stacks. But a
+ * production cluster is unlikely to have a namespace {@code staging}. So this check reports only a namespace whose name matches one of the
+ * environments better than the other.
  */
 final class SharedObjects {
     private static final Rule SHARED = Rule.warning(
             "environments-share-objects",
-            "Argo CD and Flux apply each environment by itself: in one cluster, each undoes what the other changes, and"
-                    + " deletes what the other needs",
+            "Argo CD and Flux sync each environment separately: in one cluster, each reverts the other's changes, and"
+                    + " prunes objects that the other needs",
             "Argo CD documentation: sync options, fail the sync if a shared resource is found");
 
-    /** The shortest beginning that stands for one of {@link #ABBREVIATED}: dev, prod. */
+    /** The shortest prefix that counts as an abbreviation of a word in {@link #ABBREVIATED}: dev, prod. */
     private static final int SHORT_FORM = 3;
 
     private static final List<String> ABBREVIATED =
@@ -82,9 +83,9 @@ final class SharedObjects {
             findings.add(first.finding(
                     SHARED,
                     guest + " writes " + first.stack().name()
-                            + (more == 0 ? "" : more == 1 ? " and 1 other stack" : " and " + more + " other stacks")
+                            + (more == 0 ? "" : " and " + Counts.of(more, "other stack"))
                             + " into the namespace " + namespace + ", and so does " + owner,
-                    "give " + guest + " stacks in a namespace of its own; if the environments are different clusters,"
+                    "move the stacks of " + guest + " to a separate namespace; if the environments are different clusters,"
                             + " .allow(\"" + SHARED.id() + "\", reason) on these stacks"));
         }
     }
@@ -99,7 +100,7 @@ final class SharedObjects {
         return false;
     }
 
-    /** How many words of the environment's name the namespace has: one for {@code shop-prod} and {@code eu/production}. */
+    /** Counts the words of the environment's name that occur in the namespace: one for {@code shop-prod} and {@code eu/production}. */
     private static int commonWords(String namespace, String environment) {
         int common = 0;
         for (String word : words(environment)) {

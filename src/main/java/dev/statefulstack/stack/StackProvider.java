@@ -3,8 +3,8 @@ package dev.statefulstack.stack;
 import java.util.List;
 
 /**
- * What a platform repository has. Maven's goals find each public class of a project that implements this interface and
- * has a public constructor without parameters.
+ * Supplies the environments and stacks of a project. The Maven goals find every public class in the project that implements this
+ * interface and has a public no-argument constructor.
  *
  * <pre>
  * {@code public final class Platform implements StackProvider {
@@ -20,6 +20,6 @@ import java.util.List;
  * }</pre>
  */
 public interface StackProvider {
-    /** The environments with their stacks; several providers may add to one. Called once for each run. */
+    /** Returns the environments with their stacks. Several providers can add stacks to the same environment. Called once per run. */
     List<Environment> environments();
 }

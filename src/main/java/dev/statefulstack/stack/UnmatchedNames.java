@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds options of an environment that name what none of the stacks has: a registry, or an alert.
+ * Finds environment options that name a registry or an alert that no stack uses.
  *
  * <p>Environments often share their options but not all their stacks, so a name has to match in only one of them.
  */
 final class UnmatchedNames {
-    /** A stack without errors, and where it was handed over. */
+    /** A stack without errors, and the source location that added it. */
     record Subject(AnyStack stack, String line) {}
 
     private record Call(Setting<?> setting, String line) {
@@ -86,7 +86,7 @@ final class UnmatchedNames {
                 findings.add(host.getValue()
                         .finding(
                                 "no image of a stack comes from '" + host.getKey() + "'",
-                                "name one of " + String.join(", ", used) + ", or remove the call; images in .with(...)"
+                                "use one of " + String.join(", ", used) + ", or remove the call; images in .with(...)"
                                         + " are never rewritten"));
             }
         }
@@ -112,7 +112,7 @@ final class UnmatchedNames {
                         .finding(
                                 "no stack has the alert '" + alert.getKey() + "'",
                                 meant.isEmpty()
-                                        ? "name one of " + String.join(", ", known)
+                                        ? "use one of " + String.join(", ", known)
                                         : "did you mean " + meant + "?"));
             }
         }

@@ -1,4 +1,4 @@
-/** What every stack has: the options, the line from options to manifests, and its findings. */
+/** What all stacks share: their options, the pipeline from options to manifests, option validation, and environments. */
 @NullMarked
 package dev.statefulstack.stack;
 
