@@ -46,7 +46,7 @@ assert new File(basedir, 'good/target/printed.yaml').text ==
         manifests('good/manifests/eu/west/kafka.yaml', 'eu/west/events.jsh')
 assert new File(basedir, 'good/target/run.yaml').text ==
         manifests('good/manifests/eu/west/kafka.yaml', 'eu/west/events.jsh')
-assert new File(basedir, 'good/target/requirements.txt').text.contains('[ ] a default storage class')
+assert new File(basedir, 'good/target/requirements.txt').text.contains('[ ] a default StorageClass')
 assert !log.readLines().contains('printed by a provider')
 
 // Each failure in the words that a user reads.

@@ -56,7 +56,7 @@ public final class DnsRecords {
 
     /** The pods of a Deployment have no host names, so each endpoint is named after its IP address. */
     private void addBackends(ServicePlan access, int pods) {
-        serviceNames(access, List.of(pods + (pods == 1 ? " ready pod" : " ready pods")));
+        serviceNames(access, List.of(pods + (pods == 1 ? " pod that is ready" : " pods that are ready")));
         List<String> targets = new ArrayList<>();
         for (int i = 0; i < pods; i++) {
             targets.add(dns.member(DASHED_ADDRESS, access.name()));

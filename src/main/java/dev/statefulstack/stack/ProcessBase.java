@@ -125,13 +125,23 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
      *
      * @param name the part of the Job's name between the stack's name and the checksum
      */
-    public S once(String name, String... command) {
-        return step(ProcessOptions.ONCE, name, null, command, name);
+    public S job(String name, String... command) {
+        return step(ProcessOptions.JOB, name, null, command, name);
     }
 
-    /** Adds a {@linkplain #once(String, String...) Job} that uses another image. */
+    /** Adds a {@linkplain #job(String, String...) Job} that uses another image. */
+    public S jobWith(String name, String image, String... command) {
+        return step(ProcessOptions.JOB.called("jobWith"), name, image, command, name, image);
+    }
+
+    /** Use {@link #job}, which generates the same Job. Despite this name, the Job runs again when its template changes. */
+    public S once(String name, String... command) {
+        return step(ProcessOptions.JOB.called("once"), name, null, command, name);
+    }
+
+    /** Use {@link #jobWith}, which generates the same Job. */
     public S onceWith(String name, String image, String... command) {
-        return step(ProcessOptions.ONCE.called("onceWith"), name, image, command, name, image);
+        return step(ProcessOptions.JOB.called("onceWith"), name, image, command, name, image);
     }
 
     /** @param typed the arguments of the user's call that precede the command */

@@ -85,7 +85,7 @@ public final class ProcessChecks extends ChecksBase {
         ports();
         arguments();
         steps(ProcessOptions.BEFORE_START);
-        steps(ProcessOptions.ONCE);
+        steps(ProcessOptions.JOB);
         mounts.run();
         user();
         new ProbeChecks(settings, report).run();
@@ -153,18 +153,18 @@ public final class ProcessChecks extends ChecksBase {
     /**
      * Validates references that look like variables. A shell's <code>$(command)</code> is valid where a shell runs it.
      *
-     * @param once whether the command belongs to a Job, which gets fewer variables than the members
+     * @param isJob whether the command belongs to a Job, which gets fewer variables than the members
      */
-    private void references(Setting<?> setting, List<String> words, boolean once) {
-        Set<String> defined = new HashSet<>(once ? List.of() : List.of(Env.OWN_NAME));
+    private void references(Setting<?> setting, List<String> words, boolean isJob) {
+        Set<String> defined = new HashSet<>(isJob ? List.of() : List.of(Env.OWN_NAME));
         for (Setting<Env> env : settings.envSettings()) {
-            if (!once || ProcessPlanner.isReferenced(env.get())) {
+            if (!isJob || ProcessPlanner.isReferenced(env.get())) {
                 defined.add(env.get().name());
             }
         }
         for (String reference :
                 words.stream().flatMap(word -> EnvReferences.in(word).stream()).toList()) {
-            if (!defined.contains(reference) && once && isSaid(reference)) {
+            if (!defined.contains(reference) && isJob && isSaid(reference)) {
                 add(
                         EnvRules.UNDEFINED,
                         setting,
@@ -185,24 +185,24 @@ public final class ProcessChecks extends ChecksBase {
     }
 
     private void steps(Option<Container.Step> option) {
-        boolean once = option == ProcessOptions.ONCE;
-        int most = Names.LABEL - (once ? Task.name(settings.name(), "").length() + Task.CHECKSUM : 0);
+        boolean isJob = option == ProcessOptions.JOB;
+        int most = Names.LABEL - (isJob ? Task.name(settings.name(), "").length() + Task.CHECKSUM : 0);
         for (Setting<Container.Step> setting : options.all(option)) {
             Container.Step step = setting.value();
             if (step == null) {
                 continue;
             }
             program(setting, step.command());
-            references(setting, step.command(), once);
+            references(setting, step.command(), isJob);
             if (!Names.isLabel(step.name()) || step.name().length() > most) {
                 add(
                         NameRules.ILLEGAL,
                         setting,
-                        "'" + step.name() + "' is not a valid name for " + (once ? "a Job" : "an init container"),
+                        "'" + step.name() + "' is not a valid name for " + (isJob ? "a Job" : "an init container"),
                         "use up to " + most
                                 + " lower-case letters, digits and dashes, beginning and ending with a letter"
                                 + " or digit");
-            } else if (!once && step.name().equals(settings.name())) {
+            } else if (!isJob && step.name().equals(settings.name())) {
                 add(
                         NameRules.ILLEGAL,
                         setting,

@@ -22,7 +22,7 @@ final class ProcessOptions {
     static final Option<Boolean> READ_ONLY_ROOT = Option.of("readOnlyRoot");
     static final Option<Long> USER = Option.of("user");
     static final Option<Container.Step> BEFORE_START = Option.of("beforeStart");
-    static final Option<Container.Step> ONCE = Option.of("once");
+    static final Option<Container.Step> JOB = Option.of("job");
     static final Option<Probe> STARTUP = Option.of("startup");
     static final Option<Probe> READINESS = Option.of("readiness");
     static final Option<Probe> LIVENESS = Option.of("liveness");

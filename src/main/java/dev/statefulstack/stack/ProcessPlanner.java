@@ -136,7 +136,7 @@ public final class ProcessPlanner {
         Storage all = storage(List.of());
         Storage storage = new Storage(List.of(), all.scratch(), all.files(Storage.Files.Source.CONFIG_MAP));
         List<Task> tasks = new ArrayList<>();
-        for (Container.Step step : options.values(ProcessOptions.ONCE)) {
+        for (Container.Step step : options.values(ProcessOptions.JOB)) {
             tasks.add(new Task(step.name(), member.running(step), storage, List.of(), null));
         }
         return tasks;

@@ -14,12 +14,12 @@ public final class ReleaseChecks extends ChecksBase {
     /** Reported by systems whose options would create pods that the release does not have. */
     public static final Rule OTHER_PODS = Rule.fatal(
             "release-pods-differ",
-            "a PVC is matched to its pod by name, so pods with other names start with empty volumes",
+            "a PVC is matched to its pod by name, so pods with other names get new, empty volumes",
             "Kubernetes documentation: StatefulSet, stable storage");
 
     private static final Rule NAME = Rule.warning(
             "release-name-differs",
-            "the PVC names contain the release's pod names, so the cluster would start with empty volumes",
+            "the PVC names contain the release's pod names, so the cluster would start without its data",
             "bitnami/charts, common.names.fullname");
     private static final Rule IMAGE = Rule.error(
             "release-image-missing",

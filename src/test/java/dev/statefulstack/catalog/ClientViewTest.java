@@ -105,14 +105,14 @@ class ClientViewTest {
                 CASSANDRA.config("authenticator", "PasswordAuthenticator").clientView();
         return Stream.of(
                 missing(() -> OPEN.clientView().ca(), "not encrypted", ".clientTls(secret)"),
-                missing(() -> OPEN.clientView().password("a"), "'a'", "nobody logs in", ".scram(secret, users...)"),
+                missing(() -> OPEN.clientView().password("a"), "'a'", "has no authentication", ".scram(secret, users...)"),
                 missing(() -> open.ca(), "not encrypted", ".listener(\"OPEN\", 9095, secret)"),
-                missing(() -> open.password("bob"), "nobody logs in", "the port 'kafka'"),
+                missing(() -> open.password("bob"), "has no authentication", "the port 'kafka'"),
                 missing(() -> KAFKA.clientView().password("oders"), "'oders'", "alice, bob, orders"),
                 missing(() -> KAFKA.clientView().mechanism("oders"), "'oders'", "alice, bob, orders"),
-                missing(() -> RABBITMQ.clientView().password("guest"), "'guest'", "it has admin", "add the user"),
+                missing(() -> RABBITMQ.clientView().password("guest"), "'guest'", "it has admin", "add this user"),
                 missing(() -> RABBITMQ.clientView().mechanism("admin"), "no mechanism"),
-                missing(() -> cassandra.password("shop"), "knows no passwords", ".envFromSecret("),
+                missing(() -> cassandra.password("shop"), "references no passwords", ".envFromSecret("),
                 missing(() -> cassandra.protocol(), "no protocol"));
     }
 

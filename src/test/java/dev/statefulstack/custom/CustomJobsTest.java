@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The template of a Job cannot change, so {@code .once(...)} gives each template a name of its own. */
+/** The template of a Job cannot change, so {@code .job(...)} gives each template a name of its own. */
 class CustomJobsTest {
     private static final CustomStack STACK = Systems.commands();
     private static final List<String> NAMES = jobs(STACK);
@@ -25,6 +25,15 @@ class CustomJobsTest {
                 Job.class,
                 "ledger-load-rates",
                 job -> job.getSpec().getTemplate().getSpec().setPriorityClassName("low"));
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theDeprecatedNamesGenerateTheSameJobsAndFindingsQuoteThem() {
+        assertThat(STACK.once("a", "true").onceWith("b", "busybox:1.37", "true").yaml())
+                .isEqualTo(STACK.job("a", "true").jobWith("b", "busybox:1.37", "true").yaml());
+        assertThat(STACK.once("a", "false").job("a", "true").yaml()).isEqualTo(STACK.job("a", "true").yaml());
+        assertThat(STACK.once("A", "true").findings()).anyMatch(finding -> finding.where().contains(".once(\"A\""));
     }
 
     @Test

@@ -220,8 +220,8 @@ final class Systems {
                         "--output=/plugins/audit.jar",
                         "https://plugins.example.com/audit.jar")
                 .beforeStart("upgrade-files", "/opt/ledger/bin/upgrade", "/var/lib/ledger")
-                .once("create-schema", "/opt/ledger/bin/sql", "--server=ledger:8080", "/etc/ledger/schema.sql")
-                .onceWith("load-rates", "curlimages/curl:8.17.0", "curl", "--fail", "http://ledger:8080/rates/load");
+                .job("create-schema", "/opt/ledger/bin/sql", "--server=ledger:8080", "/etc/ledger/schema.sql")
+                .jobWith("load-rates", "curlimages/curl:8.17.0", "curl", "--fail", "http://ledger:8080/rates/load");
     }
 
     /** An application with all that it needs to connect to a Kafka with TLS and users. */

@@ -33,8 +33,7 @@ class DestructiveAdviceTest {
             "For an empty database, see",
             // Below recover:, which names the survivor.
             "# Then delete the PVCs and pods of those members",
-            "new members start with empty volumes",
-            "pods with other names begin with empty volumes");
+            "new members start with empty volumes");
 
     /** Reads the sources, because most advice is built only for the state that it is about. */
     @Test

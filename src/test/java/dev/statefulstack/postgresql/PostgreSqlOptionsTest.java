@@ -50,7 +50,7 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.database("a", "a", "s", "k").database("b", "a", "s", "other"), "already"),
                 Arguments.of(SHOP.leaderIn(SHOP.clientView()), "of an etcd"),
                 Arguments.of(SHOP.image("postgres:18.4"), "needs Patroni"),
-                Arguments.of(SHOP.image("timescale/timescaledb-ha:pg18"), "which version"),
+                Arguments.of(SHOP.image("timescale/timescaledb-ha:pg18"), "contains no version"),
                 Arguments.of(SHOP.image("example.com/patroni:14.9"), "older"));
     }
 
@@ -104,7 +104,7 @@ class PostgreSqlOptionsTest {
                         "postgresql://shop-read.production.svc.cluster.local:5432/a?target_session_attrs=any&connect_timeout=5&sslmode=verify-full");
         ClientView members = SHOP.leaderIn(ETCD).clientView();
         assertThat(members.address().split(",", -1)).hasSize(3).containsExactlyElementsOf(members.members());
-        assertThatThrownBy(() -> ETCD.jdbcUrl("a")).hasMessageContaining("no SQL server");
+        assertThatThrownBy(() -> ETCD.jdbcUrl("a")).hasMessageContaining("not an SQL server");
     }
 
     @Test

@@ -847,9 +847,9 @@ public class ProjectTest {
         given = List.of(Environment.of("staging", kafka("a")), Environment.of("production", kafka("b")));
 
         assertThat(project(Given.class).requirements(List.of()))
-                .contains("== staging, production\n", "[ ] a default storage class, for a, b\n");
+                .contains("== staging, production\n", "[ ] a default StorageClass, for a, b\n");
         assertThat(project(Given.class).requirements(List.of("production")))
-                .contains("[ ] a default storage class, for b\n")
+                .contains("[ ] a default StorageClass, for b\n")
                 .doesNotContain("==");
     }
 

@@ -102,7 +102,7 @@ class ModelWalkerModelTest {
             assertThatThrownBy(() -> ModelWalker.walk(object))
                     .as(name)
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining(name + " is written by a Jackson serializer of its own");
+                    .hasMessageContaining(name + " has a custom Jackson serializer");
         }
     }
 

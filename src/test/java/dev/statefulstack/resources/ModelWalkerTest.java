@@ -217,8 +217,8 @@ class ModelWalkerTest {
 
         assertThatThrownBy(() -> ModelWalker.walk(set))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("StatefulSet kafka can't be written, at spec.replicas: An additional property stands beside"
-                        + " the field of the same name in io.fabric8.kubernetes.api.model.apps.StatefulSetSpec, and both"
+                .hasMessage("StatefulSet kafka can't be written, at spec.replicas: An additional property has the same"
+                        + " name as a field of io.fabric8.kubernetes.api.model.apps.StatefulSetSpec, and both"
                         + " are set. Remove one of them.");
     }
 
@@ -299,8 +299,8 @@ class ModelWalkerTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "GenericKubernetesResource can't be written, at a[1].b.c: java.util.HashSet is neither a plain"
-                                + " value (String, Boolean, number, List, Map) nor one of fabric8's own classes, and only theirs"
-                                + " are known here. Turn the resource into plain values first: new KubernetesSerialization()"
+                                + " value (String, Boolean, number, List, Map) nor one of fabric8's model classes, so it is"
+                                + " not supported. Convert the resource to plain values first: new KubernetesSerialization()"
                                 + ".convertValue(resource, GenericKubernetesResource.class).");
     }
 
@@ -323,16 +323,16 @@ class ModelWalkerTest {
     @Test
     void aNumberThatJsonDoesNotKnowIsRefused() {
         assertThatThrownBy(() -> ModelWalker.walk(custom(Map.of("a", Double.NaN))))
-                .hasMessageEndingWith("at a: NaN is no number that JSON knows. Use a finite one.");
+                .hasMessageEndingWith("at a: NaN is not a valid JSON number. Use a finite one.");
         assertThatThrownBy(() -> ModelWalker.walk(custom(Map.of("a", new AtomicInteger(1)))))
-                .hasMessageEndingWith("at a: java.util.concurrent.atomic.AtomicInteger is a number of an unknown class."
+                .hasMessageEndingWith("at a: java.util.concurrent.atomic.AtomicInteger is an unsupported number type."
                         + " Use Integer, Long or Double.");
     }
 
     @Test
     void aKeyThatIsNoStringIsRefused() {
         assertThatThrownBy(() -> ModelWalker.walk(custom(Map.of("a", Map.of(1, "b")))))
-                .hasMessageEndingWith("at a: The map has a key that is no String: 1. Use Strings as keys.");
+                .hasMessageEndingWith("at a: The map has a key that is not a String: 1. Use Strings as keys.");
     }
 
     @Test
@@ -351,13 +351,13 @@ class ModelWalkerTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "Quantity can't be written: io.fabric8.kubernetes.api.model.Quantity is a single value. Pass"
-                                + " the object that holds it.");
+                                + " the object that contains it.");
     }
 
     @Test
     void aMicroTimeWithoutATimeIsRefused() {
         assertThatThrownBy(() -> ModelWalker.walk(custom(Map.of("a", new MicroTime()))))
-                .hasMessageEndingWith("at a: The MicroTime has no time. Set one, or leave the MicroTime out.");
+                .hasMessageEndingWith("at a: The MicroTime has no time. Set one, or remove the MicroTime.");
     }
 
     @Test

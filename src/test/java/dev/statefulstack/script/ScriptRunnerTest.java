@@ -321,7 +321,7 @@ class ScriptRunnerTest {
                         GOOD + "emit(StatefulStack.kafka(\"other\").namespace(\"production\"));\n" + GOOD,
                         "1 error, nothing was written",
                         "error  object-duplicate  kafka  (script.jsh:3)",
-                        "KafkaStack (script.jsh:1) and KafkaStack (script.jsh:3) are both called kafka in the"
+                        "KafkaStack (script.jsh:1) and KafkaStack (script.jsh:3) are both named kafka in the"
                                 + " namespace production"),
                 row(
                         "several stacks twice, each with its second one",

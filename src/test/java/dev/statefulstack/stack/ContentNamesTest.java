@@ -82,7 +82,7 @@ class ContentNamesTest {
         source.setConfigMap(new ConfigMapProjection(List.of(), "db-config", true));
         shared.setProjected(new ProjectedVolumeSource(null, null, List.of(source)));
         CustomStack stack = DB.envFromConfigMap("CONF", "db-config", "etc.db.conf")
-                .once("schema", "true")
+                .job("schema", "true")
                 .beforeStart("prepare", "true")
                 .edit(StatefulSet.class, "db", set -> {
                     PodSpec pod = set.getSpec().getTemplate().getSpec();
@@ -105,7 +105,7 @@ class ContentNamesTest {
 
     @Test
     void aJobGetsANewNameWithAnEditedConfigMap() {
-        CustomStack stack = DB.once("schema", "true");
+        CustomStack stack = DB.job("schema", "true");
         assertThat(names(
                         stack.edit(ConfigMap.class, "db-config", adding("more")).manifests(), "Job"))
                 .doesNotContainAnyElementsOf(names(stack.manifests(), "Job"));

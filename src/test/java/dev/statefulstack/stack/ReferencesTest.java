@@ -49,9 +49,9 @@ class ReferencesTest {
                 error  service-of-other-namespace  orders: .env("BOOTSTRAP_SERVERS", kafka.default.svc.cluster.local:9092)\
                   (ReferencesTest.java:1)
                   this environment has no kafka.default; it has kafka.production
-                  why: the address leads to another cluster, or to none
+                  why: the address points to a different cluster, or does not resolve
                   fix: take the address from the stack that has .namespace("production") (ReferencesTest.java:1), or write\
-                 kafka.production.svc; if kafka.default is meant, .allow("service-of-other-namespace", reason)
+                 kafka.production.svc; if kafka.default is intended, .allow("service-of-other-namespace", reason)
                   source: Kubernetes documentation: DNS for Services and Pods""");
     }
 

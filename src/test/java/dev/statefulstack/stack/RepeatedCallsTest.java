@@ -57,6 +57,8 @@ class RepeatedCallsTest {
             "beforeStop",
             "beforeStart",
             "beforeStartWith",
+            "job",
+            "jobWith",
             "once",
             "onceWith",
             "file",

@@ -109,7 +109,7 @@ class RequirementsTest {
         assertThat(secret.value()).isEqualTo("kubernetes.io/tls");
         assertThat(secret.keys().get("tls.crt"))
                 .endsWith(String.join(", ", KAFKA.certificateNames()))
-                .contains("clients");
+                .contains("client authentication");
         assertThat(secret.keys().get("tls.key")).contains("PKCS#8");
         assertThat(secret.keys()).containsKey("ca.crt");
         assertThat(only(KAFKA.clientTls("kafka-tls"), Kind.SECRET).keys()).containsOnlyKeys("tls.crt", "tls.key");
@@ -244,8 +244,8 @@ class RequirementsTest {
         }
 
         assertThat(Checklist.text(environments)).isEqualTo("""
-                Before the first apply. A command creates what is missing, or shows whether it is there.
-                Write a value of your own in place of each <...>, in single quotes.
+                Prerequisites for the first apply. Each command creates the item, or checks that it exists.
+                Replace each <...> with your value, in single quotes.
 
                 == dev, staging, production
 
@@ -257,7 +257,7 @@ class RequirementsTest {
 
                 == dev, staging
 
-                [ ] a default storage class, for kafka
+                [ ] a default StorageClass, for kafka
                     kubectl get storageclass
 
                 == dev
@@ -280,7 +280,7 @@ class RequirementsTest {
 
                 == production
 
-                [ ] the storage class fast, for kafka
+                [ ] the StorageClass fast, for kafka
                     kubectl get storageclass fast
 
                 [ ] the namespace production
@@ -305,7 +305,7 @@ class RequirementsTest {
                 .anySatisfy(entry -> assertThat(entry)
                         .contains("kubectl -n production create secret docker-registry registry --docker-server="))
                 .anySatisfy(entry -> assertThat(entry)
-                        .startsWith("the operator of Prometheus, which brings the kind ServiceMonitor, for kafka")
+                        .startsWith("the Prometheus Operator, which installs the ServiceMonitor CRD, for kafka")
                         .contains("--api-group=monitoring.coreos.com"));
     }
 
@@ -316,7 +316,7 @@ class RequirementsTest {
         assertThat(plain.findings())
                 .extracting(Finding::id, Finding::what)
                 .containsExactly(
-                        org.assertj.core.groups.Tuple.tuple("issuer-without-tls", "the stack reads no certificate"));
+                        org.assertj.core.groups.Tuple.tuple("issuer-without-tls", "the stack does not use TLS"));
         assertThat(KAFKA.tls("kafka-tls").certificateFrom(Issuer.named("")).findings())
                 .extracting(Finding::id)
                 .contains("name-illegal");

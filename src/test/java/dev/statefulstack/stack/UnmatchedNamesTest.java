@@ -41,7 +41,7 @@ class UnmatchedNamesTest {
         assertThat(withoutEffect(Environment.only(KAFKA).registry(host, MIRROR)))
                 .singleElement()
                 .asString()
-                .contains("'" + host + "'", "name one of docker.io");
+                .contains("'" + host + "'", "use one of docker.io");
     }
 
     @ParameterizedTest
@@ -50,7 +50,7 @@ class UnmatchedNamesTest {
             DiskFullSoon,
             EtcdNoLeader,
             KafkaDiskFulSoon,     did you mean KafkaDiskFullSoon?
-            CassandraIsElsewhere, name one of Etcd
+            CassandraIsElsewhere, use one of Etcd
             """)
     void anAlertMustExistInOneStack(String alert, String fix) {
         List<String> found = withoutEffect(
