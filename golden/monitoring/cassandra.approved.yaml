@@ -932,7 +932,7 @@ spec:
         severity: critical
         stack: cassandra
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/cassandra: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: CassandraDown
       expr: |-
@@ -944,7 +944,7 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/cassandra: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: CassandraMembersMissing
       expr: |-
@@ -957,8 +957,8 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/cassandra: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/cassandra: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: CassandraMetricsMissing
       expr: |-
         absent(up{namespace="production",service="cassandra-headless"})
@@ -970,8 +970,8 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/cassandra: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/cassandra: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: CassandraDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-cassandra-[0-9]+"}
@@ -985,8 +985,8 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/cassandra: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/cassandra: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: CassandraDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"cassandra"} == 0
@@ -998,7 +998,7 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "After three hours, hints are no longer stored for them, and they need a repair. With one more node down, QUORUM fails. To look: statefulstack doctor -n production --ask-servers"
+        description: "After three hours, hints are no longer stored for them, and they need a repair. With one more node down, QUORUM fails. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/cassandra: Cassandra nodes that gossip reports as down: {{ $value }}."
       alert: CassandraNodesDown
       expr: |-
@@ -1010,7 +1010,7 @@ spec:
         severity: critical
         stack: cassandra
       annotations:
-        description: "Clients get errors. Replicas are down or overloaded. To look: statefulstack doctor -n production --ask-servers"
+        description: "Clients get errors. Replicas are down or overloaded. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/cassandra: More than 5% of reads and writes fail or time out."
       alert: CassandraRequestsFail
       expr: |-
@@ -1022,7 +1022,7 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
-        description: "Deleted rows reappear if no repair succeeds within gc_grace_seconds. The pod's log has the cause. To look: statefulstack doctor -n production --ask-servers"
+        description: "Deleted rows reappear if no repair succeeds within gc_grace_seconds. The pod's log has the cause. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/cassandra: A repair of {{ $labels.pod }} has failed."
       alert: CassandraRepairsFail
       expr: |-

@@ -987,7 +987,7 @@ spec:
         severity: critical
         stack: elasticsearch
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/elasticsearch: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: ElasticsearchDown
       expr: |-
@@ -999,7 +999,7 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/elasticsearch: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: ElasticsearchMembersMissing
       expr: |-
@@ -1012,8 +1012,8 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: ElasticsearchMetricsMissing
       expr: |-
         probe_success{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"} == 0
@@ -1027,8 +1027,8 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: ElasticsearchDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-elasticsearch-[0-9]+"}
@@ -1042,8 +1042,8 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: ElasticsearchDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"elasticsearch"} == 0
@@ -1055,8 +1055,8 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "Clients will refuse it. Renew it in its Secret. If the Secret has a new one already, restart the pods. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: A server shows a certificate with less than 7 days left."
+        description: "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: A server's TLS certificate expires in less than 7 days."
       alert: ElasticsearchCertificateEndsSoon
       expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"}[15m])) - time() < 7 * 86400
       for: 15m
@@ -1065,7 +1065,7 @@ spec:
         severity: critical
         stack: elasticsearch
       annotations:
-        description: "It has no master and refuses writes, or the password of the exporter is wrong. To look: statefulstack doctor -n production --ask-servers"
+        description: "It has no master and refuses writes, or the password of the exporter is wrong. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/elasticsearch: The cluster does not tell its health."
       alert: ElasticsearchNoAnswer
       expr: |-
@@ -1077,7 +1077,7 @@ spec:
         severity: critical
         stack: elasticsearch
       annotations:
-        description: "Searches miss their documents, and writes to them fail. GET _cluster/allocation/explain says why. To look: statefulstack doctor -n production --ask-servers"
+        description: "Searches miss their documents, and writes to them fail. GET _cluster/allocation/explain says why. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/elasticsearch: The cluster is red: some shards have no copy that works."
       alert: ElasticsearchShardsMissing
       expr: max(elasticsearch_cluster_health_status{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe",color="red"}) == 1
@@ -1087,7 +1087,7 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "One more lost member can lose data. GET _cluster/allocation/explain says why. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more lost member can lose data. GET _cluster/allocation/explain says why. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/elasticsearch: The cluster is yellow: some shards lack replicas."
       alert: ElasticsearchReplicasMissing
       expr: |-

@@ -324,7 +324,7 @@ spec:
         severity: critical
         stack: etcd
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/etcd: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: EtcdDown
       expr: |-
@@ -336,7 +336,7 @@ spec:
         severity: warning
         stack: etcd
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/etcd: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: EtcdMembersMissing
       expr: |-
@@ -349,8 +349,8 @@ spec:
         severity: warning
         stack: etcd
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/etcd: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: EtcdMetricsMissing
       expr: |-
         absent(up{namespace="production",service="etcd-headless"})
@@ -362,8 +362,8 @@ spec:
         severity: warning
         stack: etcd
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/etcd: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: EtcdDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-etcd-[0-9]+"}
@@ -377,8 +377,8 @@ spec:
         severity: warning
         stack: etcd
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/etcd: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: EtcdDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"etcd"} == 0
@@ -390,7 +390,7 @@ spec:
         severity: critical
         stack: etcd
       annotations:
-        description: "Its clients can neither read nor write. A majority of the members must be running and reach each other. To look: statefulstack doctor -n production --ask-servers"
+        description: "Its clients can neither read nor write. A majority of the members must be running and reach each other. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/etcd: {{ $labels.pod }} has no leader."
       alert: EtcdNoLeader
       expr: etcd_server_has_leader{namespace="production",service=~"etcd-headless"} == 0
@@ -400,7 +400,7 @@ spec:
         severity: warning
         stack: etcd
       annotations:
-        description: "Writes wait during each election. Look for slow disks, a slow network, or too little CPU. To look: statefulstack doctor -n production --ask-servers"
+        description: "Writes wait during each election. Look for slow disks, a slow network, or too little CPU. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/etcd: The leader has changed more than three times in ten minutes."
       alert: EtcdLeaderChangesOften
       expr: |-
@@ -412,7 +412,7 @@ spec:
         severity: warning
         stack: etcd
       annotations:
-        description: "At the quota, etcd raises the NOSPACE alarm and rejects all writes. Delete keys and run etcdctl defrag, or raise .quota(...). To look: statefulstack doctor -n production --ask-servers"
+        description: "At the quota, etcd raises the NOSPACE alarm and rejects all writes. Delete keys and run etcdctl defrag, or raise .quota(...). To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/etcd: The database of {{ $labels.pod }} uses more than 80% of its quota."
       alert: EtcdQuotaNearlyUsed
       expr: etcd_mvcc_db_total_size_in_bytes{namespace="production",service=~"etcd-headless"} / etcd_server_quota_backend_bytes{namespace="production",service=~"etcd-headless"} > 0.8

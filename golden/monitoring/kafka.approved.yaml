@@ -974,7 +974,7 @@ spec:
         severity: critical
         stack: kafka
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/kafka: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: KafkaDown
       expr: |-
@@ -986,7 +986,7 @@ spec:
         severity: warning
         stack: kafka
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/kafka: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: KafkaMembersMissing
       expr: |-
@@ -999,8 +999,8 @@ spec:
         severity: warning
         stack: kafka
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/kafka: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: KafkaMetricsMissing
       expr: |-
         absent(up{namespace="production",service="kafka-headless"})
@@ -1012,8 +1012,8 @@ spec:
         severity: warning
         stack: kafka
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/kafka: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: KafkaDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-kafka-[0-9]+"}
@@ -1027,8 +1027,8 @@ spec:
         severity: warning
         stack: kafka
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/kafka: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: KafkaDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"kafka"} == 0
@@ -1040,7 +1040,7 @@ spec:
         severity: critical
         stack: kafka
       annotations:
-        description: "Topics cannot be changed, and partitions of a failed broker get no new leader. A majority of the controllers must be running. To look: statefulstack doctor -n production --ask-servers"
+        description: "Topics cannot be changed, and partitions of a failed broker get no new leader. A majority of the controllers must be running. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/kafka: The KRaft quorum has no active controller."
       alert: KafkaNoController
       expr: |-
@@ -1052,7 +1052,7 @@ spec:
         severity: critical
         stack: kafka
       annotations:
-        description: "Clients cannot read or write them until a broker with an in-sync replica is back. To look: statefulstack doctor -n production --ask-servers"
+        description: "Clients cannot read or write them until a broker with an in-sync replica is back. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/kafka: Offline partitions (without a leader): {{ $value }}."
       alert: KafkaPartitionsOffline
       expr: max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="production",service=~"kafka-headless"}) > 0
@@ -1062,7 +1062,7 @@ spec:
         severity: critical
         stack: kafka
       annotations:
-        description: "Producers with acks=all get errors until the replicas are in sync again. To look: statefulstack doctor -n production --ask-servers"
+        description: "Producers with acks=all get errors until the replicas are in sync again. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/kafka: Partitions with an ISR smaller than min.insync.replicas: {{ $value }}."
       alert: KafkaWritesRefused
       expr: sum(kafka_server_replicamanager_underminisrpartitioncount{namespace="production",service=~"kafka-headless"}) > 0
@@ -1072,7 +1072,7 @@ spec:
         severity: warning
         stack: kafka
       annotations:
-        description: "If one more broker stops, they reject writes with acks=all. To look: statefulstack doctor -n production --ask-servers"
+        description: "If one more broker stops, they reject writes with acks=all. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/kafka: Under-replicated partitions: {{ $value }}."
       alert: KafkaReplicasBehind
       expr: |-

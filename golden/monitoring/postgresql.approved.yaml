@@ -1224,7 +1224,7 @@ spec:
         severity: critical
         stack: postgresql
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: PostgreSQLDown
       expr: |-
@@ -1236,7 +1236,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: PostgreSQLMembersMissing
       expr: |-
@@ -1249,8 +1249,8 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/postgresql: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: PostgreSQLMetricsMissing
       expr: |-
         probe_success{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0
@@ -1265,8 +1265,8 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/postgresql: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: PostgreSQLDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-postgresql-[0-9]+"}
@@ -1280,8 +1280,8 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/postgresql: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: PostgreSQLDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"postgresql"} == 0
@@ -1293,8 +1293,8 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Clients will refuse it. Renew it in its Secret. If the Secret has a new one already, restart the pods. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/postgresql: A server shows a certificate with less than 7 days left."
+        description: "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: A server's TLS certificate expires in less than 7 days."
       alert: PostgreSQLCertificateEndsSoon
       expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}[15m])) - time() < 7 * 86400
       for: 15m
@@ -1303,7 +1303,7 @@ spec:
         severity: critical
         stack: postgresql
       annotations:
-        description: "Clients cannot write. Patroni needs the store of its lock, and a replica that is not far behind. To look: statefulstack doctor -n production --ask-servers"
+        description: "Clients cannot write. Patroni needs the store of its lock, and a replica that is not far behind. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: No member is the primary."
       alert: PostgreSQLNoPrimary
       expr: |-
@@ -1315,7 +1315,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Its data is old, and a failover to it takes long or loses commits. To look: statefulstack doctor -n production --ask-servers"
+        description: "Its data is old, and a failover to it takes long or loses commits. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: {{ $labels.pod }} does not stream from the primary, or is more than 64 MB behind."
       alert: PostgreSQLReplicaBehind
       expr: |-
@@ -1328,7 +1328,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "At the limit, new clients get errors. Make the pools of the applications smaller. To look: statefulstack doctor -n production --ask-servers"
+        description: "At the limit, new clients get errors. Make the pools of the applications smaller. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: More than 80% of max_connections are in use."
       alert: PostgreSQLConnectionsNearlyUsed
       expr: sum by (pod) (pg_stat_database_numbackends{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) > 0.8
@@ -1338,7 +1338,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Clients may get no connection either. If the password of postgres has changed, delete this pod. No line of .hba(...) may keep postgres out. To look: statefulstack doctor -n production --ask-servers"
+        description: "Clients may get no connection either. If the password of postgres has changed, delete this pod. No line of .hba(...) may keep postgres out. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: The exporter {{ $labels.pod }} cannot log in."
       alert: PostgreSQLLoginFails
       expr: pg_up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0

@@ -339,7 +339,7 @@ data:
           team: data
         annotations:
           summary: "production/queue: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
-          description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+          description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQMembersMissing
         expr: |-
           ((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"queue"} > 0)
@@ -353,7 +353,7 @@ data:
           team: data
         annotations:
           summary: "production/queue: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
-          description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+          description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQMetricsMissing
         expr: |-
           probe_success{namespace="production",service=~"queue-headless|queue-tls-probe"} == 0
@@ -368,8 +368,8 @@ data:
           stack: queue
           team: data
         annotations:
-          summary: "production/queue: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
-          description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
+          summary: "production/queue: Prometheus cannot scrape a pod or kube-state-metrics."
+          description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQCertificateEndsSoon
         expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"queue-headless|queue-tls-probe"}[15m])) - time() < 7 * 86400
         for: 15m
@@ -379,8 +379,8 @@ data:
           stack: queue
           team: data
         annotations:
-          summary: "production/queue: A server shows a certificate with less than 7 days left."
-          description: "Clients will refuse it. Renew it in its Secret. If the Secret has a new one already, restart the pods. To look: statefulstack doctor -n production --ask-servers"
+          summary: "production/queue: A server's TLS certificate expires in less than 7 days."
+          description: "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQMemoryAlarm
         expr: rabbitmq_alarms_memory_used_watermark{namespace="production",service=~"queue-headless|queue-tls-probe"} == 1
         for: 2m
@@ -391,7 +391,7 @@ data:
           team: data
         annotations:
           summary: "production/queue: {{ $labels.pod }} has a memory alarm: it is above its memory high watermark."
-          description: "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
+          description: "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQDiskAlarm
         expr: rabbitmq_alarms_free_disk_space_watermark{namespace="production",service=~"queue-headless|queue-tls-probe"} == 1
         for: 2m
@@ -402,7 +402,7 @@ data:
           team: data
         annotations:
           summary: "production/queue: {{ $labels.pod }} has a disk alarm: its free disk space is below the limit."
-          description: "All nodes block their publishers. Let consumers drain the queues, or raise .storage(...). To look: statefulstack doctor -n production --ask-servers"
+          description: "All nodes block their publishers. Let consumers drain the queues, or raise .storage(...). To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQNodesApart
         expr: |-
           (rabbitmq_unreachable_cluster_peers_count{namespace="production",service=~"queue-headless|queue-tls-probe"} > 0)
@@ -415,7 +415,7 @@ data:
           team: data
         annotations:
           summary: "production/queue: {{ $labels.pod }} cannot reach {{ $value }} of its cluster peers."
-          description: "A quorum queue is unavailable when half of its replicas are down. To look: statefulstack doctor -n production --ask-servers"
+          description: "A quorum queue is unavailable when half of its replicas are down. To diagnose: statefulstack doctor -n production --ask-servers"
   scrape.yaml: |
     scrape_configs:
     - job_name: production/queue/prometheus

@@ -708,7 +708,7 @@ spec:
         severity: critical
         stack: rabbitmq
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/rabbitmq: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: RabbitMQDown
       expr: |-
@@ -720,7 +720,7 @@ spec:
         severity: warning
         stack: rabbitmq
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/rabbitmq: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: RabbitMQMembersMissing
       expr: |-
@@ -733,8 +733,8 @@ spec:
         severity: warning
         stack: rabbitmq
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/rabbitmq: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: RabbitMQMetricsMissing
       expr: |-
         absent(up{namespace="production",service="rabbitmq-headless"})
@@ -746,8 +746,8 @@ spec:
         severity: warning
         stack: rabbitmq
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/rabbitmq: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: RabbitMQDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-rabbitmq-[0-9]+"}
@@ -761,8 +761,8 @@ spec:
         severity: warning
         stack: rabbitmq
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/rabbitmq: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: RabbitMQDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"rabbitmq"} == 0
@@ -774,7 +774,7 @@ spec:
         severity: critical
         stack: rabbitmq
       annotations:
-        description: "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
+        description: "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/rabbitmq: {{ $labels.pod }} has a memory alarm: it is above its memory high watermark."
       alert: RabbitMQMemoryAlarm
       expr: rabbitmq_alarms_memory_used_watermark{namespace="production",service=~"rabbitmq-headless"} == 1
@@ -784,7 +784,7 @@ spec:
         severity: critical
         stack: rabbitmq
       annotations:
-        description: "All nodes block their publishers. Let consumers drain the queues, or raise .storage(...). To look: statefulstack doctor -n production --ask-servers"
+        description: "All nodes block their publishers. Let consumers drain the queues, or raise .storage(...). To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/rabbitmq: {{ $labels.pod }} has a disk alarm: its free disk space is below the limit."
       alert: RabbitMQDiskAlarm
       expr: rabbitmq_alarms_free_disk_space_watermark{namespace="production",service=~"rabbitmq-headless"} == 1
@@ -794,7 +794,7 @@ spec:
         severity: warning
         stack: rabbitmq
       annotations:
-        description: "A quorum queue is unavailable when half of its replicas are down. To look: statefulstack doctor -n production --ask-servers"
+        description: "A quorum queue is unavailable when half of its replicas are down. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/rabbitmq: {{ $labels.pod }} cannot reach {{ $value }} of its cluster peers."
       alert: RabbitMQNodesApart
       expr: |-

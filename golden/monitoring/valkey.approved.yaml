@@ -1187,7 +1187,7 @@ spec:
         severity: critical
         stack: valkey
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/valkey: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: ValkeyDown
       expr: |-
@@ -1199,7 +1199,7 @@ spec:
         severity: warning
         stack: valkey
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/valkey: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: ValkeyMembersMissing
       expr: |-
@@ -1212,8 +1212,8 @@ spec:
         severity: warning
         stack: valkey
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/valkey: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: ValkeyMetricsMissing
       expr: |-
         absent(up{namespace="production",service="valkey-metrics-headless"})
@@ -1225,8 +1225,8 @@ spec:
         severity: warning
         stack: valkey
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/valkey: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: ValkeyDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-valkey-[0-9]+|data-valkey-sentinel-[0-9]+"}
@@ -1240,8 +1240,8 @@ spec:
         severity: warning
         stack: valkey
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/valkey: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: ValkeyDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"valkey|valkey-metrics|valkey-sentinel"} == 0
@@ -1253,7 +1253,7 @@ spec:
         severity: critical
         stack: valkey
       annotations:
-        description: "Clients cannot write. Two Sentinels must run to choose a new one. To look: statefulstack doctor -n production --ask-servers"
+        description: "Clients cannot write. Two Sentinels must run to choose a new one. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/valkey: No server answers as the primary."
       alert: ValkeyNoPrimary
       expr: |-
@@ -1266,7 +1266,7 @@ spec:
         severity: warning
         stack: valkey
       annotations:
-        description: "Its data grows old, and it cannot take over without a loss. To look: statefulstack doctor -n production --ask-servers"
+        description: "Its data grows old, and it cannot take over without a loss. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/valkey: The server of {{ $labels.pod }} gets nothing from the primary."
       alert: ValkeyReplicaCutOff
       expr: |-
@@ -1278,7 +1278,7 @@ spec:
         severity: warning
         stack: valkey
       annotations:
-        description: "At the limit, it refuses writes. Delete keys, or raise .memory(...). To look: statefulstack doctor -n production --ask-servers"
+        description: "At the limit, it refuses writes. Delete keys, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/valkey: The server of {{ $labels.pod }} uses more than 90% of maxmemory."
       alert: ValkeyMemoryNearlyUsed
       expr: |-
@@ -1290,7 +1290,7 @@ spec:
         severity: critical
         stack: valkey
       annotations:
-        description: "New clients get errors. Look for one that does not close its connections. To look: statefulstack doctor -n production --ask-servers"
+        description: "New clients get errors. Look for one that does not close its connections. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/valkey: The server of {{ $labels.pod }} has reached maxclients."
       alert: ValkeyConnectionsRefused
       expr: increase(redis_rejected_connections_total{namespace="production",service=~"valkey-metrics-headless"}[5m]) > 0

@@ -587,7 +587,7 @@ spec:
         severity: critical
         stack: zookeeper
       annotations:
-        description: "Its clients get no answer. To look: statefulstack doctor -n production --ask-servers"
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/zookeeper: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
       alert: ZooKeeperDown
       expr: |-
@@ -599,7 +599,7 @@ spec:
         severity: warning
         stack: zookeeper
       annotations:
-        description: "One more failure can stop writes or lose data. To look: statefulstack doctor -n production --ask-servers"
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/zookeeper: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
       alert: ZooKeeperMembersMissing
       expr: |-
@@ -612,8 +612,8 @@ spec:
         severity: warning
         stack: zookeeper
       annotations:
-        description: "Other alerts cannot fire. Look at the targets of Prometheus, and whether .scrapedFrom(...) names its namespace. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/zookeeper: Prometheus gets no metrics of a pod, or none of kube-state-metrics."
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/zookeeper: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: ZooKeeperMetricsMissing
       expr: |-
         absent(up{namespace="production",service="zookeeper-headless"})
@@ -625,8 +625,8 @@ spec:
         severity: warning
         stack: zookeeper
       annotations:
-        description: "The server stops writing on a full disk. Delete data, or raise .storage(...): plan prints the steps. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/zookeeper: The volume {{ $labels.persistentvolumeclaim }} has less than 10% free, or will be full in a day."
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/zookeeper: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
       alert: ZooKeeperDiskFullSoon
       expr: |-
         kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-zookeeper-[0-9]+"}
@@ -640,8 +640,8 @@ spec:
         severity: warning
         stack: zookeeper
       annotations:
-        description: "Drains and upgrades of nodes wait until all pods are ready. To look: statefulstack doctor -n production --ask-servers"
-        summary: "production/zookeeper: The budget {{ $labels.poddisruptionbudget }} lets no pod go."
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/zookeeper: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
       alert: ZooKeeperDrainsBlocked
       expr: |-
         (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"zookeeper"} == 0
@@ -653,7 +653,7 @@ spec:
         severity: critical
         stack: zookeeper
       annotations:
-        description: "Clients can neither read nor write. A majority of the servers must be running. To look: statefulstack doctor -n production --ask-servers"
+        description: "Clients can neither read nor write. A majority of the servers must be running. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/zookeeper: The ZooKeeper ensemble has no leader."
       alert: ZooKeeperNoLeader
       expr: |-
@@ -666,7 +666,7 @@ spec:
         severity: warning
         stack: zookeeper
       annotations:
-        description: "With one more failure, the ensemble can lose its quorum. To look: statefulstack doctor -n production --ask-servers"
+        description: "With one more failure, the ensemble can lose its quorum. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/zookeeper: Some followers are not in sync with the leader."
       alert: ZooKeeperFollowersBehind
       expr: |-

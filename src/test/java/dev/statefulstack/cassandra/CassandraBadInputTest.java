@@ -176,7 +176,7 @@ class CassandraBadInputTest {
                 error(GOOD.dataCenter("dc1", dc -> dc.replicas(0)), "replicas-out-of-range", "0 pods"),
                 error(GOOD.dataCenter("dc1", dc -> dc.replicas(-2)), "replicas-out-of-range", "-2 pods"),
                 error(GOOD.dataCenter("dc1", dc -> dc.replicas(1001)), "replicas-out-of-range", "1001 pods"),
-                error(GOOD.replicas(0), "replicas-out-of-range", "0 members"),
+                error(GOOD.replicas(0), "replicas-out-of-range", "replica count is 0"),
                 error(RACKS.replicas(2), "cassandra-fewer-pods-than-racks", "2 pods for 3 racks"),
                 warning(
                         RACKS.replicas(4),
@@ -288,7 +288,7 @@ class CassandraBadInputTest {
                 error(GOOD.env("MAX_HEAP_SIZE", "1G"), "cassandra-config-computed", ".heap(size)"),
                 error(GOOD.env("HEAP_NEWSIZE", "1G"), "cassandra-config-computed", "4.1"),
                 error(GOOD.env("JVM_EXTRA_OPTS", "-Da=b"), "cassandra-config-computed", ".jvmOption(flag)"),
-                error(GOOD.env("POD_IP", "x"), "env-duplicate-name", "POD_IP is computed"),
+                error(GOOD.env("POD_IP", "x"), "env-duplicate-name", "POD_IP is already generated"),
                 warning(GOOD.env("CASSANDRA_PASSWORD", "x"), "cassandra-env-unknown", "Bitnami", "authenticator"),
                 warning(GOOD.env("CASSANDRA_SEED", "x"), "cassandra-env-unknown", "did you mean CASSANDRA_SEEDS?"),
                 warning(GOOD.env("CASSANDRA_START_RPC", "1"), "cassandra-env-unknown", "Thrift"),
