@@ -8,7 +8,7 @@ import dev.statefulstack.system.SystemRule;
 import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 
-/** What is true of BookKeeper's servers, the bookies, with the official image. */
+/** Apache BookKeeper's servers, the bookies, with the official image. */
 final class BookKeeper {
     private static final List<String> NAMES =
             List.of("BK_useHostNameAsBookieID", "BK_advertisedAddress", "BK_bookieId");
@@ -28,13 +28,13 @@ final class BookKeeper {
             .identities("BK_advertisedAddress", "BK_bookieId")
             .alone(
                     "(?i)zk|zookeeper|metadata",
-                    "keep one pod: nothing in the manifests names the store of metadata, by which clients find the bookies. Set"
+                    "keep one pod: the manifests name no metadata store, through which clients find the bookies. Set"
                             + " BK_metadataServiceUri")
             .endings(
                     // apache/bookkeeper LegacyCookieValidation.checkCookies; apache/pulsar issue 7653.
                     new Ending(
                             "There are directories without a cookie",
-                            "the volume is new, and the cluster still knows the bookie that had this name. Let the others copy"
+                            "the volume is empty, but a bookie with this name is still registered. Re-replicate"
                                     + " its ledgers with bookkeeper shell recover, remove its cookie with bookkeeper shell"
                                     + " cookie_delete, and delete the pod"))
             // apache/bookkeeper decommission.md.
@@ -43,16 +43,15 @@ final class BookKeeper {
             .rules(new SystemRule(
                     Rule.warning(
                             "bookkeeper-known-by-address",
-                            "a bookie is known by its pod's address, which is another one after each restart; then its data"
-                                    + " belongs to nobody, and it stops",
+                            "by default, a bookie's id is its pod IP, which changes when the pod is replaced; the id then no longer"
+                                    + " matches its data, and the bookie exits",
                             "apache/bookkeeper conf/bk_server.conf useHostNameAsBookieID"),
                     server -> hasNoName(server) ? "env" : "",
-                    "nothing gives the bookie a name",
+                    "the bookie has no stable id",
                     "for a new cluster, set BK_useHostNameAsBookieID=true"));
 
     /**
-     * Pulsar's image runs bookies, and brokers and ZooKeeper too, so nothing is known of their number. Source: apache/pulsar issue
-     * 7569.
+     * Pulsar's image runs bookies, brokers and ZooKeeper, so the scaling steps are unknown. Source: apache/pulsar issue 7569.
      */
     static final SystemSpec PULSAR = SystemSpec.of("pulsar", "pulsar", "pulsar-all")
             .identities("advertisedAddress", "bookieId")
@@ -61,7 +60,7 @@ final class BookKeeper {
 
     private BookKeeper() {}
 
-    /** A file of its own may give it one. */
+    /** A mounted configuration file may set the id. */
     private static boolean hasNoName(Server server) {
         return !server.set().claimTemplates().isEmpty()
                 && NAMES.stream().noneMatch(name -> server.variable(name) != null || server.isUnseen(name))

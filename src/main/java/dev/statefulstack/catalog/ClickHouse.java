@@ -9,29 +9,29 @@ import dev.statefulstack.system.SystemRule;
 import dev.statefulstack.system.SystemSpec;
 import dev.statefulstack.tree.MapNode;
 
-/** What is true of the servers of ClickHouse, and of its Keeper, with the official images. */
+/** ClickHouse and ClickHouse Keeper, with the official images. */
 final class ClickHouse {
     private static final String USERS = "/etc/clickhouse-server/users.d";
 
     static final SystemSpec SERVER = SystemSpec.of("clickhouse", "clickhouse-server")
             // ClickHouse/ClickHouse docker/server/entrypoint.sh.
             .data("/var/lib/clickhouse", "<path>", "--path")
-            // HTTP, the native protocol, and what replicas ask each other.
+            // HTTP, the native protocol, and interserver replication.
             .ports(8123, 9000, 9009)
             .endings(
                     // logs of ClickHouse 20.11 and 24.12.
                     new Ending(
                             "Listen \\[::1?\\]:\\d+ failed",
-                            "this machine has no IPv6, and the server is told to listen there. Write"
+                            "the server is configured to listen on IPv6, which this node does not have. Write"
                                     + " <listen_host>0.0.0.0</listen_host> in its configuration, or <listen_try>1</listen_try>"))
             // ClickHouse documentation: replication; SYSTEM statements.
             .alone(
                     "(?i)keeper|replica|remote_servers",
-                    "keep one pod: without Keeper in their configuration, each server has tables of its own. Add <zookeeper> and"
+                    "keep one pod: without Keeper in the configuration, the servers do not replicate their tables. Add <zookeeper> and"
                             + " <macros> first")
             .growing("", "Create the replicated tables on %s, or restore them.")
             .shrinking(
-                    "Let the other replicas catch up: SYSTEM SYNC REPLICA.",
+                    "Wait until the other replicas have caught up: SYSTEM SYNC REPLICA.",
                     "Run SYSTEM DROP REPLICA for each table of %s.")
             .rules(
                     Probes.wrong(
@@ -42,25 +42,25 @@ final class ClickHouse {
                                     "ClickHouse 18.16.1, tried: 500 without ZooKeeper, while SELECT works"),
                             Probes.READINESS,
                             "^/replicas_status",
-                            "the probe asks whether replication works",
-                            "ask /ping"),
+                            "the probe checks replication",
+                            "probe /ping instead"),
                     Probes.wrong(
                             Rule.warning(
                                     "clickhouse-replicas-to-live",
-                                    "while Keeper is away, Kubernetes restarts all servers again and again",
+                                    "while Keeper is unavailable, Kubernetes keeps restarting all servers",
                                     "ClickHouse 18.16.1, tried: 500 without ZooKeeper, while SELECT works"),
                             Probes.LIVENESS,
                             "^/replicas_status",
-                            "the probe asks whether replication works",
-                            "ask /ping"),
+                            "the probe checks replication",
+                            "probe /ping instead"),
                     new SystemRule(
                             Rule.warning(
                                     "clickhouse-users-read-only",
-                                    "the image writes the user of CLICKHOUSE_PASSWORD to a file there, and stops where it cannot",
+                                    "with CLICKHOUSE_PASSWORD, the entrypoint writes a user file there, and exits if it cannot",
                                     "ClickHouse/ClickHouse docker/server/entrypoint.sh"),
                             server -> cannotWriteUser(server) ? "volumeMounts" : "",
                             "a ConfigMap or Secret is mounted at " + USERS + ", which makes it read-only",
-                            "mount single files there with subPath, or leave CLICKHOUSE_PASSWORD out and describe the user in a"
+                            "mount single files there with subPath, or remove CLICKHOUSE_PASSWORD and define the user in a"
                                     + " file"));
 
     /** Source: ClickHouse documentation: ClickHouse Keeper, reconfiguration. */

@@ -12,9 +12,9 @@ import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 import java.util.Objects;
 
-/** What is true of Consul's servers, with the official image. */
+/** Consul servers, with the official image. */
 final class Consul {
-    /** Its HTTP answer is 200 in any case, so only a program that reads the answer waits for a leader. */
+    /** The endpoint always returns 200, so only a command that inspects the response waits for a leader. */
     private static final String LEADER = "/v1/status/leader.*(grep|\\[|test )";
 
     /** The last one before 2.0. */
@@ -28,8 +28,8 @@ final class Consul {
             // hashicorp/consul website/content/docs/install/bootstrapping.mdx.
             .alone(
                     "(?i)join",
-                    "keep one pod: nothing in the manifests tells a server of the others. Add -retry-join with the headless"
-                            + " Service together with the number")
+                    "keep one pod: the manifests give the servers no address to join. Add -retry-join with the headless"
+                            + " Service when you scale up")
             .shrinking(Consul::shrink)
             .upgrading(Consul::upgrade)
             // Consul documentation: HTTP API, status.
@@ -38,18 +38,18 @@ final class Consul {
                     List.of("curl", "-s", "http://127.0.0.1:8500/v1/status/leader"),
                     "^\\s*\"",
                     answer ->
-                            answer.contains("\"\"") ? "it knows no leader, so most servers do not see each other" : ""))
+                            answer.contains("\"\"") ? "it has no leader, so the servers have no quorum" : ""))
             .rules(
                     Probes.wrong(
                             Rule.warning(
                                     "consul-leader-to-live",
-                                    "without a majority, Kubernetes restarts those servers that are left",
+                                    "after a loss of quorum, Kubernetes restarts the remaining servers",
                                     "Consul documentation: HTTP API, status; hashicorp/consul-k8s"
                                             + " charts/consul/templates/server-statefulset.yaml"),
                             Probes.LIVENESS,
                             LEADER,
-                            "the probe asks whether there is a leader",
-                            "leave it out, or use tcpSocket"),
+                            "the probe checks for a leader",
+                            "remove the probe, or use tcpSocket"),
                     Probes.inOrder(
                             Rule.warning(
                                     "consul-ordered-start",
@@ -68,18 +68,18 @@ final class Consul {
     }
 
     /**
-     * Who leaves by hand comes back, since Kubernetes starts the container again; a server whose pod is gone, the others remove
-     * themselves while they are a majority. Source: Consul documentation: autopilot, dead server cleanup.
+     * A server that runs {@code consul leave} rejoins, because Kubernetes restarts its container. Autopilot removes a server
+     * whose pod is deleted, as long as the others have a quorum. Source: Consul documentation: autopilot, dead server cleanup.
      */
     private static Remedy shrink(StatefulSetPair set) {
         int next = set.before().replicas() - 1;
         return set.after().replicas() < next
-                ? Remedy.fix("one server at a time: apply " + next
-                        + " replicas, and wait until consul operator raft list-peers no"
-                        + " longer has the one that is gone. If several go at once, the rest may be no majority")
+                ? Remedy.fix("remove one server at a time: apply replicas: " + next
+                        + ", and wait until consul operator raft list-peers no"
+                        + " longer lists the removed server. Removing several at once can lose the quorum")
                 : Remedy.steps()
                         .after(
-                                "Look at consul operator raft list-peers: after a minute, the server that is gone is not in it. End"
+                                "After a minute, check that consul operator raft list-peers no longer lists the removed server. End"
                                         + " with an odd number of servers.",
                                 List.of());
     }
@@ -92,9 +92,9 @@ final class Consul {
         int next = Math.min(was.minor() + 2, LAST.minor());
         if (isNewMajor ? !was.isAtLeast(LAST) : is.minor() > was.minor() + 2) {
             return Remedy.fix("upgrade to " + was.major() + "." + next
-                    + " first: Consul's makers support at most two minor versions in one step"
+                    + " first: Consul supports upgrades across at most two minor versions"
                     + (isNewMajor
-                            ? ", and the step to " + is.major() + ".0 from " + LAST.major() + "." + LAST.minor()
+                            ? ", and to " + is.major() + ".0 from " + LAST.major() + "." + LAST.minor()
                             : ""));
         }
         return Remedy.steps().before("Take a snapshot: consul snapshot save.", List.of());

@@ -3,7 +3,7 @@ package dev.statefulstack.catalog;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.system.SystemSpec;
 
-/** What is true of CouchDB's nodes, with the official image. */
+/** CouchDB, with the official image. */
 final class CouchDb {
     static final SystemSpec SPEC = SystemSpec.of("couchdb")
             // apache/couchdb-docker 3.4.1/docker-entrypoint.sh.
@@ -21,7 +21,7 @@ final class CouchDb {
                     "Add the node of %s with PUT /_node/_local/_nodes/couchdb@ADDRESS, unless the seedlist has it. Shards of"
                             + " existing databases stay where they are until you move them.")
             .shrinking(Shrinking.withoutVolumes(
-                    "Move all shards away from %s, and delete its document in /_node/_local/_nodes."));
+                    "Move all shards off %s, and delete its document in /_node/_local/_nodes."));
 
     private CouchDb() {}
 }

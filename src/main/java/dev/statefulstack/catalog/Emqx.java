@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** What is true of EMQX's nodes, with the official image. */
+/** EMQX, with the official image. */
 final class Emqx {
-    /** Each of these may make the node's name, or lead to a file that does. */
+    /** Each of these variables may set the node name, directly or through a file. */
     private static final Pattern NAMES =
             Pattern.compile("EMQX_(HOST|NODE_NAME|NODE__NAME|CLUSTER__K8S__.*|CLUSTER__DNS__.*)");
 
@@ -31,13 +31,13 @@ final class Emqx {
             .ports(18083)
             // EMQX documentation: create a cluster, node names.
             .identities("EMQX_NODE__NAME", "EMQX_NODE_NAME", "EMQX_HOST")
-            // EMQX documentation: create a cluster. Without a strategy, somebody has to join each node.
+            // EMQX documentation: create a cluster. Without a strategy, each node must be joined manually.
             .alone(
                     "(?i)discovery|cluster__",
-                    "keep one pod: nothing in the manifests tells a node how to find the others. Set"
-                            + " EMQX_CLUSTER__DISCOVERY_STRATEGY=dns, with the name of the headless Service, together with the"
-                            + " number")
-            .shrinking("", "Run emqx ctl cluster force-leave with the name of %s in one of the others.")
+                    "keep one pod: the manifests configure no node discovery. Set"
+                            + " EMQX_CLUSTER__DISCOVERY_STRATEGY=dns, with the name of the headless Service, when you scale"
+                            + " up")
+            .shrinking("", "In a remaining pod, run emqx ctl cluster force-leave with the node name of %s.")
             // EMQX documentation: upgrade a cluster from 4.4 to 5.x.
             .upgrading(Emqx::upgrade)
             // EMQX documentation: create a cluster, query the status.
@@ -52,7 +52,7 @@ final class Emqx {
             .credentials(
                     Credential.initialPassword(
                             "EMQX_DASHBOARD__DEFAULT_PASSWORD",
-                            "The command waits for the new password, and does not show it.",
+                            "The command reads the new password without echoing it.",
                             "sh",
                             "-c",
                             "stty -echo; read -r new; stty echo; emqx ctl admins passwd"
@@ -65,14 +65,14 @@ final class Emqx {
 
     private Emqx() {}
 
-    /** A rule that has to read the configuration, which may name the node too. */
+    /** Needs all manifests, because a configuration file may also set the node name. */
     private static final class WithoutName implements Check {
         private static final Pattern IN_FILE = Pattern.compile("node\\.name|node\\s*\\{[^}]*\\bname\\b");
 
         private static final Rule RULE = Rule.warning(
                 "emqx-known-by-address",
-                "the image names the node after its pod's address, which is another one after each restart; then the node does not"
-                        + " find its data, and those that look for it by name do not find the node",
+                "the image names the node after its pod IP, which changes when the pod is replaced; the node then cannot"
+                        + " find its data, and peers cannot find it by name",
                 "emqx/emqx deploy/docker/docker-entrypoint.sh; EMQX documentation: create a cluster, node names");
 
         @Override
@@ -87,7 +87,7 @@ final class Emqx {
                     server.report(
                             RULE,
                             "env",
-                            "nothing gives the node a name",
+                            "the EMQX node has no stable name",
                             "set EMQX_NODE__NAME=emqx@$(POD_NAME).HEADLESS-SERVICE.NAMESPACE.svc.cluster.local");
                 }
             }
@@ -106,7 +106,7 @@ final class Emqx {
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
         return was.major() < NEW_FORMAT && is.major() >= NEW_FORMAT
                 ? Remedy.fix("keep the version: nodes of " + is + " and " + was
-                        + " do not work together. Make a new set with " + is + ", and move the clients to it")
+                        + " cannot form a cluster. Create a new StatefulSet with " + is + ", and migrate the clients to it")
                 : Remedy.steps();
     }
 }

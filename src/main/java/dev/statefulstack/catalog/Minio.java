@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is true of MinIO's servers. Nothing is said of their data: each one is told its directory. Sources:
+ * MinIO. There is no default data directory: each server gets it as an argument. Sources:
  * minio/docs source/operations/concepts.rst; minio/minio issues 16696 and 18293.
  */
 final class Minio {
@@ -30,12 +30,12 @@ final class Minio {
             .rules(Probes.wrong(
                     Rule.warning(
                             "minio-quorum-to-live",
-                            "where too few members run, Kubernetes restarts those that are left, so the others never find enough",
+                            "after a loss of quorum, Kubernetes restarts the remaining servers, so the quorum never recovers",
                             "minio/docs source/operations/monitoring/healthcheck-probe.rst"),
                     Probes.LIVENESS,
                     "^/minio/health/cluster",
-                    "the probe asks whether enough members run",
-                    "ask /minio/health/live"));
+                    "the probe checks the cluster's quorum",
+                    "probe /minio/health/live instead"));
 
     private Minio() {}
 
@@ -47,17 +47,17 @@ final class Minio {
         if (was.isEmpty() && SPEC.servers(set.before()).stream().anyMatch(Minio::hidesPools)) {
             return Remedy.steps()
                     .before(
-                            "Look where MINIO_VOLUMES is: MinIO never changes the number of drives of a pool, so new pods need a"
-                                    + " pool of their own there.",
+                            "Check the value of MINIO_VOLUMES: MinIO cannot change the number of drives in a pool, so the new pods must"
+                                    + " be a separate pool there.",
                             List.of());
         }
         return was.isEmpty()
                 ? Remedy.fix("keep " + pods(set)
-                        + ": each pod would be a store of its own. Make a distributed MinIO in a set"
-                        + " of its own, and copy the buckets with mc mirror")
+                        + ": each pod would be a separate data store. Deploy a distributed MinIO in a new"
+                        + " StatefulSet, and copy the buckets with mc mirror")
                 : Remedy.fix(
-                        "keep " + pods(set) + ": MinIO never changes the number of drives of a pool. Make another set,"
-                                + " and name its pods in a second argument of both sets, behind the first one, as a second pool");
+                        "keep " + pods(set) + ": MinIO cannot change the number of drives in a pool. Create another StatefulSet,"
+                                + " and add its pods as a second pool: a second argument, after the first one, in both StatefulSets");
     }
 
     private static boolean hidesPools(Server server) {
@@ -69,18 +69,18 @@ final class Minio {
         if (was.isEmpty()) {
             return Remedy.steps()
                     .before(
-                            "Copy the buckets of the pods that go with mc mirror: each pod is a store of its own.",
+                            "Copy the buckets of the removed pods with mc mirror: each pod is a separate data store.",
                             List.of());
         }
         return isPoolMore(pools(set.after()), was)
                 ? Remedy.steps()
                         .before(
-                                "Run mc admin decommission start for the pool that goes, and wait until it is complete.",
+                                "Run mc admin decommission start for the removed pool, and wait until it is complete.",
                                 List.of())
                         .stopFirst(set)
                 : Remedy.fix("keep " + pods(set)
-                        + ": MinIO never changes the number of drives of a pool. Only a whole pool can"
-                        + " go, after mc admin decommission");
+                        + ": MinIO cannot change the number of drives in a pool. You can only remove a whole"
+                        + " pool, after mc admin decommission");
     }
 
     private static boolean isPoolMore(List<String> few, List<String> many) {
@@ -94,7 +94,7 @@ final class Minio {
         return number == 1 ? "one pod" : number + " pods";
     }
 
-    /** The addresses of the drives, one text for each pool; none where a server has its own drives only. */
+    /** The drive addresses, one string per pool; empty for a standalone server. */
     private static List<String> pools(Workload set) {
         List<String> pools = new ArrayList<>();
         for (Server server : SPEC.servers(set)) {

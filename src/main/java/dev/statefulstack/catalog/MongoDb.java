@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** What is true of MongoDB's servers, with the official image. */
+/** MongoDB, with the official image. */
 final class MongoDb {
-    /** A router has no data, and no primary to tell. */
+    /** A router has no data, and is not a member of a replica set. */
     private static final Pattern ROUTER = Pattern.compile("\\bmongos\\b");
 
     static final SystemSpec SPEC = SystemSpec.of("mongodb", "mongo", "mongodb")
@@ -31,14 +31,14 @@ final class MongoDb {
             .identities("MONGODB_ADVERTISED_HOSTNAME")
             .alone(
                     "replSet|REPLICA_SET|configsvr|shardsvr|\\bmongos\\b",
-                    "keep one pod: without --replSet, each pod is a database of its own. Start this one with --replSet=rs0,"
-                            + " run rs.initiate() in it, and add pods then")
+                    "keep one pod: without --replSet, each pod is a separate database. Start this one with --replSet=rs0,"
+                            + " run rs.initiate() in it, and then add pods")
             .endings(
                     // mongodb/mongo mongod_main.cpp.
                     new Ending(
                             "Wrong mongod version|Invalid feature compatibility version value|\"exitCode\":62",
-                            "the data belongs to another major version. Set the old image again. Go up one major version at a"
-                                    + " time, each time with setFeatureCompatibilityVersion before the next one. Down: lower"
+                            "the data belongs to another major version. Roll back to the old image. Upgrade one major version at a"
+                                    + " time, and run setFeatureCompatibilityVersion after each. To downgrade, lower"
                                     + " that value first, in the newer version",
                             "mongosh",
                             "--quiet",
@@ -47,15 +47,15 @@ final class MongoDb {
                     // docker-library/mongo docker-entrypoint.sh.
                     new Ending(
                             "requires a CPU with AVX support",
-                            "this machine's processor has no AVX, which MongoDB needs from 5.0 on. Choose other machines with"
+                            "this node's CPU has no AVX, which MongoDB 5.0 and later require. Choose other nodes with"
                                     + " nodeSelector. If it is a virtual machine, give it the CPU type \"host\". Only mongo:4.4"
-                                    + " runs without AVX, and it gets no fixes any more"),
+                                    + " runs without AVX, and it is no longer supported"),
                     // logs of MongoDB 5 and newer; a Secret's files with fsGroup have mode 0440 at least.
                     new Ending(
                             "permissions on .* are too open",
-                            "other users may read the key file; with fsGroup, Kubernetes opens each Secret's file to the group."
-                                    + " Let an init container copy it to an emptyDir, with chmod 400 and the server's user 999,"
-                                    + " and give that path to --keyFile"))
+                            "other users can read the key file: with fsGroup, Kubernetes makes a Secret's files group-readable."
+                                    + " Copy it to an emptyDir in an init container, with chmod 400 and the server's user 999 as owner,"
+                                    + " and pass that path to --keyFile"))
             .growing(set -> routes(set)
                     ? Remedy.steps()
                     : SystemSpec.ByHand.of("", "Run rs.add on the primary, with the address of %s.")
@@ -76,26 +76,26 @@ final class MongoDb {
                                     "MongoDB documentation: hello"),
                             Probes.READINESS,
                             "^(?!.*secondary).*(isWritablePrimary|\\bismaster\\b)",
-                            "the probe asks whether the member is the primary",
-                            "ask db.adminCommand('ping').ok, or use tcpSocket"),
+                            "the probe checks that the member is the primary",
+                            "probe with db.adminCommand('ping').ok, or use tcpSocket"),
                     Probes.wrong(
                             Rule.warning(
                                     "mongodb-state-to-live",
-                                    "a member that makes its first copy, or waits for rs.initiate(), is neither primary nor"
-                                            + " secondary, so Kubernetes restarts it again and again",
+                                    "a member in initial sync, or waiting for rs.initiate(), is neither primary nor"
+                                            + " secondary, so Kubernetes keeps restarting it",
                                     "MongoDB documentation: replica set member states"),
                             Probes.LIVENESS,
                             "isWritablePrimary|\\bismaster\\b|\\.secondary|rs\\.status",
-                            "the probe asks for the member's state in the replica set",
-                            "ask db.adminCommand('ping').ok, or use tcpSocket"),
+                            "the probe checks the member's replica set state",
+                            "probe with db.adminCommand('ping').ok, or use tcpSocket"),
                     new SystemRule(
                             Rule.warning(
                                     "mongodb-key-file-open",
-                                    "fsGroup opens each file of a Secret to the group, and mongod stops: permissions are too open",
+                                    "fsGroup makes a Secret's files group-readable, and mongod exits with \"permissions are too open\"",
                                     "mongodb/mongo src/mongo/db/auth/security_file.cpp; kubernetes/kubernetes issue 57923"),
                             server -> isKeyOpen(server) ? "volumeMounts" : "",
                             "the key file is mounted from a Secret, and the pod has an fsGroup",
-                            "let an init container copy it to an emptyDir, with chmod 400 and the server's user"));
+                            "copy it to an emptyDir in an init container, with chmod 400 and the server's user as owner"));
 
     private MongoDb() {}
 
@@ -104,7 +104,7 @@ final class MongoDb {
         return List.of(
                 Credential.initialPassword(
                         "MONGO_INITDB_ROOT_PASSWORD|MONGODB_ROOT_PASSWORD",
-                        "The command asks for the old password, and then for the new one. In a replica set, run it in the primary's"
+                        "The command prompts for the old password, and then for the new one. In a replica set, run it in the primary's"
                                 + " pod.",
                         "sh",
                         "-c",
@@ -143,7 +143,7 @@ final class MongoDb {
         return false;
     }
 
-    /** Everybody may ask for this, also without a password. */
+    /** {@code db.hello()} needs no authentication. */
     private static Health health(Server server) {
         return new Health(
                 server.text("name"),
@@ -154,8 +154,8 @@ final class MongoDb {
                         "const h = db.hello(); 'set ' + h.setName + ', primary ' + h.primary"),
                 "set .*, primary ",
                 answer -> answer.contains("set undefined")
-                        ? server.replicas() > 1 ? "it stands alone, and is no member of a replica set" : ""
-                        : answer.contains("primary undefined") ? "it sees no primary, so nobody can write" : "");
+                        ? server.replicas() > 1 ? "it runs standalone, not as a member of a replica set" : ""
+                        : answer.contains("primary undefined") ? "it sees no primary, so writes fail" : "");
     }
 
     private static Remedy upgrade(StatefulSetPair set) {
@@ -164,20 +164,20 @@ final class MongoDb {
         Version next = releaseAfter(was);
         if (is.isBeyond(next) && (is.major() != was.major() || was.major() < 5)) {
             return Remedy.fix(
-                    "upgrade to " + next + " first: MongoDB starts only on data of the major version before. When all"
-                            + " members run it, run " + setFeatures(next) + " on the primary, and go on");
+                    "upgrade to " + next + " first: MongoDB starts only on data of the previous major version. When all"
+                            + " members run it, run " + setFeatures(next) + " on the primary, and continue");
         }
         return Remedy.steps()
                 .before(
                         "Run " + setFeatures(was) + " on the primary: MongoDB " + is + " does not start without it.",
                         List.of())
                 .after(
-                        "When all members run MongoDB " + is + " and all works, run " + setFeatures(is)
-                                + " on the primary. There is no way back to " + was + " afterwards.",
+                        "When all members run MongoDB " + is + " without problems, run " + setFeatures(is)
+                                + " on the primary. After that, you cannot roll back to " + was + ".",
                         List.of());
     }
 
-    /** A tag with the major version alone has one that every minor version knows. */
+    /** For a tag with only a major version, assumes a release that each of its minor versions supports. */
     private static Version release(Version version) {
         boolean isSeen = version.text().contains(".");
         return release(version.major(), isSeen ? version.minor() : version.major() == 4 ? 4 : 0);

@@ -8,7 +8,7 @@ import dev.statefulstack.plan.Releases;
 import dev.statefulstack.system.Probes;
 import dev.statefulstack.system.SystemSpec;
 
-/** What is true of the servers of MySQL, and of MariaDB, which came from it, with the official images. */
+/** MySQL and its fork MariaDB, with the official images. */
 final class MySql {
     private static final String DATA = "/var/lib/mysql";
 
@@ -16,7 +16,7 @@ final class MySql {
             "At its prompt, type ALTER USER 'root'@'%' IDENTIFIED BY 'the new password'; and the same for every other account"
                     + " that SELECT user, host FROM mysql.user; shows with the old one.";
 
-    /** What tells a server of others: replication, Galera, or a number of its own. */
+    /** Settings that suggest replication, Galera, or a server id. */
     private static final String JOINED =
             "(?i)replic|gtid|server.id|report.host|master|galera|wsrep|xtradb|cluster.address";
 
@@ -25,20 +25,20 @@ final class MySql {
             .data(DATA, "--datadir", "datadir")
             .alone(
                     JOINED,
-                    "keep one pod: nothing in the manifests makes the others replicas of it. For replicas, found an InnoDB"
-                            + " Cluster, by hand or with MySQL's operator, and load a dump into it")
+                    "keep one pod: the manifests configure no replication. For replicas, create an InnoDB"
+                            + " Cluster, manually or with the MySQL Operator, and load a dump into it")
             .endings(
                     // logs of MySQL 8.0 and 8.4 and of MariaDB 10.4.
                     new Ending(
                             "Invalid MySQL server|redo log was created with",
-                            "this image cannot read the files of the version in the message. Set the old image again and let it"
-                                    + " stop cleanly. Then go up over each long-term version (MySQL 8.0, 8.4, 9.7). There is no"
-                                    + " way down but a dump (mysqldump, mariadb-dump)"),
+                            "this image cannot read the data files of the version in the message. Roll back to the old image and shut it"
+                                    + " down cleanly. Then upgrade through each LTS version (MySQL 8.0, 8.4, 9.7). A downgrade"
+                                    + " needs a dump (mysqldump, mariadb-dump)"),
                     // logs of MySQL 5.7 and 8.4.
                     new Ending(
                             "Unable to lock ./ibdata1",
-                            "another server still uses these files. Find the other pod with this claim (kubectl describe pvc,"
-                                    + " \"Used By\") and let it end. Each server needs its own claim: volumeClaimTemplates in a"
+                            "another server still uses these files. Find the other pod with this PVC (kubectl describe pvc,"
+                                    + " \"Used By\") and wait until it has terminated. Each server needs its own PVC: volumeClaimTemplates in a"
                                     + " StatefulSet, strategy Recreate in a Deployment"))
             .growing(set -> null)
             .shrinking(set -> null)
@@ -50,11 +50,11 @@ final class MySql {
                     .way("8.0", "8.1")
                     .way("8.4", "9.0"))
             .upgrading(
-                    "Take a backup, since there is no way back, and let util.checkForServerUpgrade() of MySQL Shell look for"
-                            + " what the new version no longer knows.",
+                    "Take a backup, because you cannot roll back. Run util.checkForServerUpgrade() in MySQL Shell to find"
+                            + " what the new version no longer supports.",
                     "")
             .downgrading(set ->
-                    Remedy.fix("keep the version: an older MySQL does not start on these files. To go back, load a"
+                    Remedy.fix("keep the version: an older MySQL does not start on these files. To downgrade, load a"
                             + " dump into a new server"))
             .credentials(Credential.initialPassword("MYSQL_(ROOT_)?PASSWORD", SQL, "mysql", "-u", "root", "-p"));
 
@@ -63,34 +63,34 @@ final class MySql {
             .data(DATA, "--datadir", "datadir")
             .alone(
                     JOINED,
-                    "keep one pod: nothing in the manifests makes the others replicas of it. For replicas, set"
-                            + " MARIADB_MASTER_HOST in a set of their own, or take MariaDB's operator")
+                    "keep one pod: the manifests configure no replication. For replicas, set"
+                            + " MARIADB_MASTER_HOST in a separate StatefulSet, or use the MariaDB Operator")
             .endings(
                     // bitnami/charts pull request 3214, and logs of MariaDB 10.5.
                     new Ending(
                             "It may not be safe to bootstrap the cluster from this node|not safe to bootstrap form this node",
-                            "all members were down, and another one has newer data. Look into grastate.dat on each volume: found the"
-                                    + " cluster again from the member with safe_to_bootstrap: 1, or else with the highest seqno."
-                                    + " From another one, writes are lost"))
+                            "all members were down, and another one has newer data. Read grastate.dat on each volume, and bootstrap the"
+                                    + " cluster from the member with safe_to_bootstrap: 1, or else with the highest seqno."
+                                    + " Bootstrapping from any other member loses writes"))
             .growing(set -> null)
             .shrinking(set -> null)
             .upgrading(
-                    "Take a backup: MariaDB does not support going back.",
+                    "Take a backup: MariaDB does not support downgrades.",
                     "Run mariadb-upgrade in each pod, unless MARIADB_AUTO_UPGRADE is set.")
             .downgrading(set -> Remedy.fix(
-                    "keep the version: MariaDB does not support going back. Load a dump into a new" + " server"))
+                    "keep the version: MariaDB does not support downgrades. Load a dump into a new server"))
             .credentials(
                     Credential.initialPassword("(MYSQL|MARIADB)_(ROOT_)?PASSWORD", SQL, "mariadb", "-u", "root", "-p"))
             .rules(Probes.wrong(
                     Rule.warning(
                             "mariadb-synced-to-live",
-                            "a member that copies data, or gives it to another one, is not in sync, so Kubernetes restarts it, and"
-                                    + " the copy begins anew",
+                            "the joiner and the donor of a state transfer are not in sync, so Kubernetes restarts them, and"
+                                    + " the transfer starts over",
                             "MariaDB/mariadb-docker healthcheck.sh galera_online"),
                     Probes.LIVENESS,
                     "--galera_online",
-                    "the probe asks whether the member is in sync with the others",
-                    "ask only for --connect there, and for --galera_online in the readinessProbe"));
+                    "the probe checks that the member is in sync with the cluster",
+                    "use only --connect here, and --galera_online in the readinessProbe"));
 
     private MySql() {}
 }

@@ -8,11 +8,11 @@ import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 
 /**
- * What is true of NATS servers. Those with a claim keep streams: nothing else writes to a disk. Where, only their configuration says,
- * which is often in a Secret.
+ * NATS servers. Those with a PVC run JetStream, since nothing else writes to disk. The data directory is unknown: only the
+ * configuration names it, and that is often in a Secret.
  */
 final class Nats {
-    /** With a query, it asks for less. */
+    /** Query parameters make the endpoint check less. */
     private static final String WHOLE = "^/healthz$";
 
     static final SystemSpec SPEC = SystemSpec.of("nats")
@@ -23,32 +23,32 @@ final class Nats {
             // nats-io/nats.docs running-a-nats-service/configuration/clustering/cluster_config.md.
             .alone(
                     "route",
-                    "keep one pod: without routes, clients of one server do not get the messages of another. Add a cluster with"
-                            + " routes together with the number")
+                    "keep one pod: without routes, clients of one server do not get the messages of another. Add a cluster block with"
+                            + " routes when you scale up")
             // nats-io/nats.docs jetstream_clustering/administration.md.
             .growing("", "Existing streams keep their replicas. Change them with nats stream edit --replicas.")
             .shrinking(
-                    "Run nats server cluster peer-remove %s, or it counts in the quorum for ever.",
-                    "Wait five minutes before you add %s again: until then, the others refuse its name.")
+                    "Run nats server cluster peer-remove %s; otherwise it keeps counting toward the quorum.",
+                    "Wait five minutes before you add %s again: until then, the other servers reject its name.")
             .health(server -> new Health(
                     server.text("name"),
                     List.of("wget", "-qO-", "http://127.0.0.1:8222/healthz"),
                     "\"status\"|HTTP/1.1 503",
                     answer -> answer.contains("\"ok\"")
                             ? ""
-                            : "it is not healthy: it sees no leader of JetStream, or has not yet caught up with it"))
+                            : "it is unhealthy: it sees no JetStream leader, or has not caught up with it yet"))
             .rules(
                     Probes.wrong(
                             Rule.warning(
                                     "nats-quorum-to-live",
-                                    "without a majority, Kubernetes restarts those servers that are left",
+                                    "after a loss of quorum, Kubernetes restarts the remaining servers",
                                     "NATS 2.15.1, tried: 503 while one of three servers runs; nats-io/k8s"
                                             + " helm/charts/nats/values.yaml"),
                             Nats::keepsStreams,
                             Probes.LIVENESS,
                             WHOLE,
-                            "the probe asks whether JetStream has a leader",
-                            "ask /healthz?js-enabled-only=true"),
+                            "the probe checks that JetStream has a leader",
+                            "probe /healthz?js-enabled-only=true instead"),
                     Probes.inOrder(
                             Rule.warning(
                                     "nats-ordered-start",

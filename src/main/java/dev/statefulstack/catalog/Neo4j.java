@@ -9,9 +9,9 @@ import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 import java.util.Objects;
 
-/** What is true of Neo4j's servers, with the official image. */
+/** Neo4j, with the official image. */
 final class Neo4j {
-    /** From here on, a cluster decides which servers have which database. */
+    /** From this major version on, the cluster allocates databases to servers. */
     private static final int AUTONOMOUS = 5;
 
     static final SystemSpec SPEC = SystemSpec.of("neo4j")
@@ -27,18 +27,18 @@ final class Neo4j {
             // Neo4j operations manual: clustering.
             .alone(
                     "clustering|dbms[._]cluster|dbms[._]mode|discovery",
-                    "keep one pod: nothing in the manifests makes the others members of a cluster, which needs the Enterprise"
-                            + " Edition. Make one in a set of its own, and load into it what neo4j-admin database dump writes")
+                    "keep one pod: the manifests configure no cluster, which needs the Enterprise"
+                            + " Edition. Create one in a new StatefulSet, and load the output of neo4j-admin database dump into it")
             // Neo4j Cypher manual: server management.
             .growing(set -> isAutonomous(set)
                     ? SystemSpec.ByHand.of(
                                     "",
-                                    "Run ENABLE SERVER with the id of %s, which SHOW SERVERS has. Then run REALLOCATE DATABASES.")
+                                    "Run ENABLE SERVER with the id of %s from SHOW SERVERS. Then run REALLOCATE DATABASES.")
                             .of(set)
                     : Remedy.steps())
             .shrinking(set -> isAutonomous(set)
                     ? SystemSpec.ByHand.of(
-                                    "Run DEALLOCATE DATABASES FROM SERVER with the name of %s, wait until SHOW SERVERS calls it"
+                                    "Run DEALLOCATE DATABASES FROM SERVER with the name of %s, wait until SHOW SERVERS shows it as"
                                             + " deallocated, and run DROP SERVER.",
                                     "")
                             .of(set)
@@ -47,7 +47,7 @@ final class Neo4j {
             // neo4j/docker-neo4j docker-entrypoint.sh set_initial_password; Neo4j operations manual: Cypher Shell.
             .credentials(Credential.initialPassword(
                     "NEO4J_AUTH",
-                    "The command asks for the old password, and then for the new one.",
+                    "The command prompts for the old password, and then for the new one.",
                     "cypher-shell",
                     "-u",
                     "neo4j",
@@ -65,9 +65,9 @@ final class Neo4j {
         Version was = Objects.requireNonNull(SPEC.version(set.before()));
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
         return was.major() < AUTONOMOUS && is.major() >= AUTONOMOUS
-                ? Remedy.fix("keep the version: Neo4j " + is + " does not take over a server of " + was
-                        + ". Make a new set with " + is
-                        + ", and load into it dumps of 4.4, with neo4j-admin database migrate")
+                ? Remedy.fix("keep the version: Neo4j " + is + " cannot upgrade a " + was
+                        + " server in place. Create a new StatefulSet with " + is
+                        + ", and migrate dumps of 4.4 into it with neo4j-admin database migrate")
                 : Remedy.steps().before("Take a backup of each database.", List.of());
     }
 }

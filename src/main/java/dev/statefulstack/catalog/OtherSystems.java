@@ -3,7 +3,7 @@ package dev.statefulstack.catalog;
 import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 
-/** Systems that have no package of their own. */
+/** The systems that have rules but no stack. */
 final class OtherSystems {
     static final List<SystemSpec> ALL = List.of(
             MySql.MYSQL,
@@ -26,7 +26,7 @@ final class OtherSystems {
                     .shrinking(Shrinking.withoutVolumes("Run cockroach node decommission with the id of %s.")),
             SystemSpec.of("hazelcast")
                     .shrinking(
-                            "Switch graceful shutdown on, and remove one member at a time: as many as backup-count may go.",
+                            "Enable graceful shutdown, and remove one member at a time: the cluster survives the loss of backup-count members.",
                             ""));
 
     private OtherSystems() {}

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What is true of Redpanda's brokers, with the official image. */
+/** Redpanda, with the official image. */
 final class Redpanda {
-    /** So many feature releases has each year: 24.1, 24.2 and 24.3 come before 25.1. */
+    /** Feature releases per year: 24.1, 24.2 and 24.3 come before 25.1. */
     private static final int A_YEAR = 3;
 
     /** From here on, rpk has {@code cluster brokers}, and an upgrade can stay unfinalized. */
@@ -23,17 +23,17 @@ final class Redpanda {
             .data("/var/lib/redpanda/data", "data_directory")
             // The admin API.
             .ports(9644)
-            // redpanda-data/redpanda issue 333: a broker without seed servers founds a cluster.
+            // redpanda-data/redpanda issue 333: a broker without seed servers bootstraps a cluster.
             .alone(
                     "seed",
-                    "keep one pod: nothing in the manifests names a seed server, so each broker would found a cluster of its own."
-                            + " Give all of them --seeds together with the number")
+                    "keep one pod: the manifests name no seed server, so each broker would bootstrap a separate cluster."
+                            + " Add --seeds when you scale up")
             .endings(
                     // redpanda-data/redpanda issue 14979.
                     new Ending(
                             "Could not setup Async I/O",
-                            "the machine allows too few requests at once, and no pod can change that. On the machine itself, set"
-                                    + " fs.aio-max-nr=1048576 with sysctl, and keep it in /etc/sysctl.d"))
+                            "the node's limit for asynchronous I/O requests is too low, and a pod cannot change it. On the node, set"
+                                    + " fs.aio-max-nr=1048576 with sysctl, and persist it in /etc/sysctl.d"))
             // Redpanda documentation: decommission brokers in Kubernetes.
             .shrinking(Redpanda::shrink)
             // Redpanda documentation: upgrade, limitations.
@@ -46,7 +46,7 @@ final class Redpanda {
                     "Healthy:\\s+(true|false)",
                     answer -> answer.matches("(?s).*Healthy:\\s+true.*")
                             ? ""
-                            : "the cluster is not healthy: a broker does not answer, or a partition has no leader"));
+                            : "the cluster is not healthy: a broker does not respond, or a partition has no leader"));
 
     private Redpanda() {}
 
@@ -64,7 +64,7 @@ final class Redpanda {
         Version was = Objects.requireNonNull(SPEC.version(set.before()));
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
         if (was.isBeyond(next(is))) {
-            return Remedy.fix("keep the version: Redpanda supports no rollback over more than one feature release");
+            return Remedy.fix("keep the version: Redpanda does not support a rollback across more than one feature release");
         }
         return Remedy.fix(
                 "keep the version, unless the upgrade is unfinished. Redpanda supports a rollback only while a broker"
@@ -84,7 +84,7 @@ final class Redpanda {
         Version next = next(Objects.requireNonNull(SPEC.version(set.before())));
         return is.isBeyond(next)
                 ? Remedy.fix("upgrade to " + next.major() + "." + next.minor()
-                        + " first: Redpanda supports no step over a feature release")
+                        + " first: Redpanda upgrades cannot skip a feature release")
                 : Remedy.steps();
     }
 }

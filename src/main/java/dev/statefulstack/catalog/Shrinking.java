@@ -8,7 +8,7 @@ import java.util.Objects;
 final class Shrinking {
     private Shrinking() {}
 
-    /** The step before the apply, in which {@code %s} is each removed pod; their PVCs go afterwards. */
+    /** The step before the apply, in which {@code %s} is each removed pod. Their PVCs are deleted afterwards. */
     static ByHand withoutVolumes(String before) {
         return set -> RemovedVolumes.byHand(
                 Objects.requireNonNull(ByHand.of(before, "").of(set)), set);

@@ -46,38 +46,36 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The only list of systems, for all who ask about every one of them. */
+/** The single list of all supported systems. */
 public final class Systems {
     /**
      * A system with a stack.
      *
-     * @param name that of the method that makes the stack, and of the folder of its golden files
-     * @param servers what is true of them
-     * @param stack makes one with this name
-     * @param imports makes what finds its options in manifests that run already
+     * @param name the name of its factory method, and of the folder of its golden files
+     * @param servers the description of its servers
+     * @param stack creates a stack with the given name
+     * @param imports creates the importer that derives stack options from existing manifests
      */
     public record Known(
             String name,
             SystemSpec servers,
             Function<String, ? extends StackBase<?>> stack,
             Supplier<ImportBase<?>> imports) {
-        /** The image where nobody names one. */
         public String defaultImage() {
             return Settings.imageOf(stack.apply(name));
         }
 
-        /** Calls of the stack in a new project, for this environment. */
+        /** The options that {@code init} writes for the staging environment. */
         public List<String> inStaging() {
             return servers.beginning().staging();
         }
 
-        /** The same for this one. */
+        /** The options that {@code init} writes for the production environment. */
         public List<String> inProduction() {
             return servers.beginning().production();
         }
     }
 
-    /** Those that have a stack of their own. */
     public static final List<Known> WITH_STACKS = List.of(
             new Known("kafka", Kafka.SPEC, KafkaStack::named, KafkaImport::new),
             new Known("cassandra", Cassandra.SPEC, CassandraStack::named, CassandraImport::new),
@@ -103,7 +101,7 @@ public final class Systems {
         return all;
     }
 
-    /** What all systems know about manifests, whoever wrote them. */
+    /** The lint rules of all systems. */
     public static List<Check> checks() {
         List<Check> checks = new ArrayList<>();
         for (SystemSpec system : all()) {
@@ -112,7 +110,7 @@ public final class Systems {
         return checks;
     }
 
-    /** The versions of all images that are known. */
+    /** The known releases of all images. */
     public static List<Releases> releases() {
         List<Releases> releases = new ArrayList<>();
         for (SystemSpec system : all()) {
@@ -126,7 +124,7 @@ public final class Systems {
         return Lint.of(paths).with(checks());
     }
 
-    /** What all systems know about two versions of their members. */
+    /** The {@code plan} rules of all systems. */
     public static List<SystemRules> changes() {
         List<SystemRules> changes = new ArrayList<>();
         for (SystemSpec system : all()) {
@@ -136,12 +134,12 @@ public final class Systems {
         return changes;
     }
 
-    /** What {@code doctor} knows of all systems. */
+    /** The {@code doctor} diagnostics of all systems. */
     public static List<Diagnostics> diagnostics() {
         return all().stream().map(SystemSpec::diagnostics).toList();
     }
 
-    /** What finds the options of all stacks in manifests that run already. */
+    /** The importers of all stacks. */
     public static List<ImportBase<?>> imports() {
         List<ImportBase<?>> imports = new ArrayList<>();
         for (Known system : WITH_STACKS) {

@@ -15,10 +15,10 @@ import dev.statefulstack.system.SystemSpec;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What is true of the servers of Vault, and of OpenBao, which came from it. Their configuration always names the data. */
+/** Vault and its fork OpenBao. There is no default data directory: the configuration always names it. */
 final class Vault {
     static final SystemSpec SPEC = SystemSpec.of("vault", "vault", "openbao")
-            // The API, and what the members ask each other.
+            // The API, and cluster traffic.
             .ports(8200, 8201)
             // hashicorp/vault issues 8162 and 8489; openbao/openbao issue 2275.
             .identities("VAULT_CLUSTER_ADDR", "BAO_CLUSTER_ADDR", "VAULT_RAFT_NODE_ID", "BAO_RAFT_NODE_ID")
@@ -26,18 +26,18 @@ final class Vault {
                     // hashicorp/vault vault/core.go ErrMlockFailedTemplate.
                     new Ending(
                             "the mlock syscall is not available",
-                            "the server may not lock its memory, which keeps secrets out of swap files."
-                                    + " Write disable_mlock = true in its configuration if the nodes have no"
-                                    + " swap, as is usual with Kubernetes; else allow the capability"
+                            "the server is not permitted to lock its memory, which would keep secrets out of swap."
+                                    + " Set disable_mlock = true in its configuration if the nodes have no"
+                                    + " swap, as is usual with Kubernetes; otherwise add the capability"
                                     + " IPC_LOCK"))
             .growing("", "Unseal %s.")
             .shrinking(Shrinking.withoutVolumes("Run vault operator raft remove-peer %s."))
             // Vault documentation: upgrading Vault; OpenBao documentation: upgrading an HA installation.
             .upgrading(
-                    "Take a snapshot: vault operator raft snapshot save. It is the only way back.",
-                    "Unseal each pod when it has restarted, unless it does so by itself.")
+                    "Take a snapshot: vault operator raft snapshot save. A rollback needs it.",
+                    "Unseal each pod after its restart, unless auto-unseal is configured.")
             .downgrading(set ->
-                    Remedy.fix("keep the version: an older one may not read what the newer one wrote. To go back,"
+                    Remedy.fix("keep the version: an older one may be unable to read the newer data. To roll back,"
                             + " restore a snapshot from before the upgrade into a new cluster"))
             .health(Vault::health)
             .check(new SealedToLive());
@@ -55,7 +55,7 @@ final class Vault {
                         : answer.matches("(?s).*Sealed\\s+true.*") ? "it is sealed: run operator unseal" : "");
     }
 
-    /** A rule that has to read the configuration: where the seal opens by itself, a restart harms nobody. */
+    /** Needs all manifests to read the configuration: with auto-unseal, a restart does no harm. */
     private static final class SealedToLive implements Check {
         private static final Pattern OWN_SEAL = Pattern.compile("(?i)\\bseal\\b|seal_type");
 
@@ -64,7 +64,7 @@ final class Vault {
 
         private static final Rule RULE = Rule.warning(
                 "vault-sealed-to-live",
-                "after a restart the server is sealed, and Kubernetes restarts it again before somebody has unsealed it",
+                "after a restart the server is sealed, and Kubernetes restarts it again before an operator can unseal it",
                 "helm/charts pull request 12043; hashicorp/vault-helm issue 180");
 
         @Override
@@ -81,7 +81,7 @@ final class Vault {
                             RULE,
                             Probes.LIVENESS,
                             "the probe fails while the server is sealed",
-                            "ask /v1/sys/health?standbyok=true&sealedcode=204&uninitcode=204");
+                            "probe /v1/sys/health?standbyok=true&sealedcode=204&uninitcode=204 instead");
                 }
             }
         }

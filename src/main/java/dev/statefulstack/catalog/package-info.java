@@ -1,4 +1,4 @@
-/** The list of the systems that are known by name. */
+/** The list of all supported systems, and the descriptions of those that have no stack. */
 @NullMarked
 package dev.statefulstack.catalog;
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.BesideStack;
 import dev.statefulstack.manifest.Document;
@@ -18,16 +19,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 
-/** Objects that are in one version only, among them sets that only changed their name. */
+/** Objects that are in only one version, including StatefulSets that were renamed. */
 final class AddedAndRemoved {
     private static final Rule RENAMED = Rule.error(
             "sts-renamed",
-            "for Kubernetes this is another set: it gets new pods with new names and empty volumes, while the old"
-                    + " set keeps running",
+            "Kubernetes treats it as a new StatefulSet: it gets new pods with new names and empty volumes, while the old"
+                    + " one keeps running",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getPersistentVolumeClaimName");
     private static final Rule SET_LEFT = Rule.warning(
             "sts-left",
-            "kubectl apply never deletes objects, so the pods keep running; the claims stay even after the set is"
+            "kubectl apply never deletes objects, so the pods keep running; the PVCs stay even after the StatefulSet is"
                     + " deleted",
             "Kubernetes documentation: declarative management of objects");
     private static final Rule VOLUMES_LOST = Rule.error(
@@ -37,12 +38,12 @@ final class AddedAndRemoved {
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go updateClaimOwnerRefForSetAndPod");
     private static final Rule NO_NAMESPACE = Rule.warning(
             "namespace-removed",
-            "kubectl apply takes the namespace of its context, where it may create everything a second time",
+            "kubectl apply uses the namespace of its context, where it may create everything a second time",
             "Kubernetes documentation: namespaces");
     private static final Rule TOO_LONG = Rule.error(
             "sts-name-too-long",
-            "a label of every pod holds the set's name and up to eleven more characters, and a label has at most"
-                    + " 63; pods then fail with FailedCreate events, possibly only at a later change",
+            "each pod gets a label with the StatefulSet's name and up to 11 more characters, and a label value has at most"
+                    + " 63; pod creation then fails with FailedCreate events, possibly only after a later change",
             "kubernetes/kubernetes pkg/controller/history ControllerRevisionName; kubernetes issue 64023");
 
     private final Versions versions;
@@ -50,7 +51,7 @@ final class AddedAndRemoved {
     private final Rotations rotations;
     private final Verdicts verdicts;
 
-    /** The releases with whose sets a stack goes on. */
+    /** The Helm releases whose StatefulSets a stack adopts. */
     private final Set<String> moved = new HashSet<>();
 
     private final BesideStack besides;
@@ -72,7 +73,7 @@ final class AddedAndRemoved {
     void check() {
         Map<List<String>, Alike> sets = alike();
         Set<String> families = ConfigVersions.families(versions.after().all());
-        // Sets go first: their pods need what is deleted after them.
+        // StatefulSets are deleted first, because their pods need the other objects.
         for (boolean set : new boolean[] {true, false}) {
             for (Pair pair : versions.pairs()) {
                 if (pair.after() == null
@@ -96,7 +97,7 @@ final class AddedAndRemoved {
         return families.contains(ConfigVersions.family(document));
     }
 
-    /** Said once, since it is true of whole files. */
+    /** Reported once, since it usually affects whole files. */
     private void withoutNamespace() {
         for (Pair pair : versions.pairs()) {
             String was = pair.before() == null ? "" : pair.before().namespace();
@@ -123,15 +124,14 @@ final class AddedAndRemoved {
                     Effect.IGNORED,
                     TOO_LONG,
                     pair.spot("metadata", "name"),
-                    "the name has " + document.name().length() + " characters, and " + Names.STATEFUL_SET
-                            + " are safe: the API server accepts the set and refuses its pods",
+                    "the name has " + document.name().length() + " characters, but at most " + Names.STATEFUL_SET
+                            + " are safe: the API server accepts the StatefulSet but rejects its pods",
                     "choose a shorter name");
         }
     }
 
     /**
-     * Why an object of a release stays when a stack goes on with the release's sets: nobody decided to remove it. Empty where it
-     * does not.
+     * Why an object of a Helm release must stay when a stack adopts the release's StatefulSets; empty if it can be deleted.
      */
     private String besides(Document document) {
         if (!StatefulSetPair.isOfHelm(document) || !moved.contains(release(document)) || !besides.keeps(document)) {
@@ -157,12 +157,12 @@ final class AddedAndRemoved {
                     CommonRules.GONE,
                     pair.spot(),
                     "the object was removed from the manifests, but stays in the cluster"
-                            + (need.isEmpty() ? "" : "; keep it there: " + need),
+                            + (need.isEmpty() ? "" : "; do not delete it: " + need),
                     holdsData || !need.isEmpty() ? Remedy.steps() : delete);
             if (document.kind().equals("Service")) {
                 new ServiceLeft(versions, pair, new ServiceDocument(document)).check(verdicts);
             }
-            // What Helm made is pruned by Helm alone.
+            // Only Helm prunes the objects that it created.
             if (holdsData && !StatefulSetPair.isOfHelm(document)) {
                 verdicts.add(
                         Effect.AT_RISK,
@@ -175,7 +175,7 @@ final class AddedAndRemoved {
         }
         Workload set = new Workload(document);
         Alike alike = sets.getOrDefault(traits(set), new Alike());
-        // Only where it is clear which one goes on; racks and the like are renamed together.
+        // Only if old and new StatefulSets pair up one to one, as when all racks are renamed together.
         if (alike.fresh.size() == alike.gone) {
             renamed(pair, set, alike.fresh.get(alike.told++));
         }
@@ -183,15 +183,16 @@ final class AddedAndRemoved {
                 Effect.LEFT_BEHIND,
                 SET_LEFT,
                 pair.spot(),
-                "the set was removed from the manifests; its " + set.replicas() + " pods keep running"
-                        + (claims(set).isEmpty() ? "" : ", and its claims stay after it: " + claims(set)),
+                "the StatefulSet was removed from the manifests; its "
+                        + Counts.of(set.replicas(), "pod keeps", "pods keep") + " running"
+                        + (claims(set).isEmpty() ? "" : ", and its PVCs stay after it is deleted: " + claims(set)),
                 delete);
         if (set.losesVolumesWhenDeleted()) {
             verdicts.add(
                     Effect.AT_RISK,
                     VOLUMES_LOST,
                     pair.spot("spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"),
-                    "whenDeleted: Delete, so the set takes " + claims(set) + " with it",
+                    "whenDeleted: Delete, so deleting the StatefulSet deletes " + claims(set),
                     Remedy.steps().keepVolumes(set));
         }
     }
@@ -206,12 +207,12 @@ final class AddedAndRemoved {
                         "metadata",
                         pair.spot("metadata").before(),
                         both.spot("metadata").after()),
-                set.document() + " seems to go on as " + heir.document()
+                set.document() + " seems to be renamed to " + heir.document()
                         + (claims(set).isEmpty()
                                 ? ""
-                                : ", whose members find " + claims(heir) + " empty; the data is in " + claims(set)),
-                "keep name and namespace; else, for each member: stop it, make a PersistentVolume Retain, and"
-                        + " bind the new claim to it before the new set is applied" + identity(set)
+                                : ", whose PVCs " + claims(heir) + " start empty; the data is in " + claims(set)),
+                "keep the name and namespace. Otherwise, for each member: stop it, set its PersistentVolume to Retain, and"
+                        + " bind the new PVC to it before you apply the new StatefulSet" + identity(set)
                         + "; or restore a backup");
     }
 
@@ -224,7 +225,7 @@ final class AddedAndRemoved {
         return "";
     }
 
-    /** Sets of either version only that have the same traits. */
+    /** Removed and added StatefulSets with the same images and volume claim templates. */
     private static final class Alike {
         private final List<Workload> fresh = new ArrayList<>();
         private int gone;
@@ -251,7 +252,7 @@ final class AddedAndRemoved {
         List<String> traits = new ArrayList<>();
         for (MapNode container : set.containers()) {
             ImageReference image = Workload.image(container);
-            // Containers are often called like their set.
+            // Not the container's name, which often follows that of the StatefulSet.
             traits.add(image == null ? "" : image.lastSegment());
         }
         for (Map.Entry<String, MapNode> claim : Recreation.claims(set).entrySet()) {

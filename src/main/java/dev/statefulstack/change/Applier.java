@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Who applies the manifests.
+ * The tool that applies the manifests.
  *
- * @param prunes whether it deletes what is no longer in them
+ * @param prunes whether it deletes objects that were removed from them
  */
 public record Applier(Tool tool, boolean prunes) {
     public enum Tool {
@@ -48,15 +48,15 @@ public record Applier(Tool tool, boolean prunes) {
 
     static final Rule PRUNED = Rule.warning(
             "change-object-pruned",
-            "a tool that prunes deletes what it applied once and no longer finds in the manifests",
+            "a tool that prunes deletes the objects that it applied earlier and no longer finds in the manifests",
             "Argo CD documentation: automatic pruning; Flux documentation: Kustomization, prune");
 
-    /** Whether the tool sees to it by itself. */
+    /** Whether the tool avoids the problem by itself. */
     boolean prevents(Verdict verdict) {
         return verdict.remedy().preventedBy() == tool;
     }
 
-    /** What the verdict becomes with the tool: it may have a way of its own, or delete what stays behind otherwise. */
+    /** Adapts a verdict to the tool, which may need a different fix, or prune what kubectl leaves behind. */
     Verdict judge(Verdict verdict) {
         String fix = verdict.remedy().fixWith(tool);
         if (!fix.isEmpty()) {
@@ -76,7 +76,7 @@ public record Applier(Tool tool, boolean prunes) {
                 "it was removed from the manifests, so " + tool + " deletes it",
                 isNeeded
                         ? Remedy.fix(
-                                "keep it in the manifests or exclude it from pruning, unless you want to lose it; then accept"
+                                "keep it in the manifests or exclude it from pruning. If you want it deleted, accept"
                                         + " the risk with --fail-on")
                         : Remedy.steps(),
                 0);
@@ -86,7 +86,7 @@ public record Applier(Tool tool, boolean prunes) {
         return tool == Tool.FLUX ? Pruning.isExemptInFlux(document) : Pruning.isExemptInArgoCd(document);
     }
 
-    /** The same steps where a tool would undo them, or does them by itself. */
+    /** Adapts the steps to a GitOps tool, which applies the manifests itself and may undo manual changes. */
     List<Step> around(List<Step> steps) {
         if (tool == Tool.KUBECTL || steps.isEmpty()) {
             return steps;
@@ -107,7 +107,7 @@ public record Applier(Tool tool, boolean prunes) {
         all.add(new Step("Merge the change, and check out the merged branch.", List.of()));
         all.addAll(steps);
         all.add(new Step(
-                "Let " + tool + " go on"
+                "Resume " + tool
                         + (tool == Tool.ARGOCD
                                 ? ", with the options that the application had, such as --self-heal and --auto-prune."
                                 : "."),
@@ -124,7 +124,7 @@ public record Applier(Tool tool, boolean prunes) {
         boolean isApplied = false;
         for (Step step : steps) {
             boolean applies = applies(step);
-            // What is deleted afterwards is in the manifests no longer.
+            // Objects that are deleted afterwards are no longer in the manifests.
             Pattern harmless = isApplied ? HARMLESS_AFTERWARDS : HARMLESS;
             if ((isApplied && applies) || !step.commands().stream().allMatch(harmless.asPredicate())) {
                 return false;

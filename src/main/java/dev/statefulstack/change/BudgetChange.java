@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Amount;
 import dev.statefulstack.manifest.Document;
@@ -12,32 +13,32 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What disruption budgets let go after the change, which is the business of their own fields and of the number of
- * members. Source: pkg/controller/disruption/disruption.go getExpectedPodCount, updatePdbStatus.
+ * How many evictions a PodDisruptionBudget allows after the change, which depends on its fields and on the number of
+ * replicas. Source: pkg/controller/disruption/disruption.go getExpectedPodCount, updatePdbStatus.
  */
 final class BudgetChange {
     private static final Rule BLOCKS = Rule.warning(
             "pdb-blocks-drains",
-            "every eviction is refused, so no node that runs such a pod can be drained",
+            "the PodDisruptionBudget blocks every eviction, so no node that runs one of its pods can be drained",
             "kubernetes/kubernetes pkg/controller/disruption/disruption.go getExpectedPodCount");
     private static final Rule MAJORITY = Rule.error(
             "pdb-allows-loss-of-majority",
-            "draining nodes may stop so many members at the same time that no majority is left",
+            "draining nodes can evict so many members at the same time that the cluster loses its quorum",
             "kubernetes/kubernetes pkg/controller/disruption/disruption.go getExpectedPodCount");
 
     private static final Rule OF_HELM = Rule.fatal(
             "pdb-made-by-helm",
-            "Helm leaves no record that kubectl apply could compare with, so the field that the new manifest leaves out"
-                    + " stays; the API server refuses a budget with both",
+            "Helm writes no last-applied annotation, so kubectl apply keeps the field that the new manifest omits; the API"
+                    + " server rejects a PodDisruptionBudget with both minAvailable and maxUnavailable",
             "kubernetes/kubernetes pkg/apis/policy/validation/validation.go ValidatePodDisruptionBudgetSpec; Kubernetes"
                     + " documentation: declarative management of objects");
 
-    /** A budget has one of them. */
+    /** Mutually exclusive. */
     private static final List<String> LIMITS = List.of("minAvailable", "maxUnavailable");
 
     private BudgetChange() {}
 
-    /** The fields of a budget that is in both versions. */
+    /** Checks the fields of a PodDisruptionBudget that is in both versions. */
     static void check(ChangedObject subject) {
         List<Difference> others = new ArrayList<>(subject.differences());
         for (Difference difference : subject.below("spec")) {
@@ -55,7 +56,7 @@ final class BudgetChange {
                             Effect.REJECTED,
                             OF_HELM,
                             difference,
-                            "Helm made the budget, and " + field + ": " + Values.show(old) + " would stay beside "
+                            "Helm created the PodDisruptionBudget, and " + field + ": " + Values.show(old) + " would stay next to "
                                     + other + ": " + Values.show(now),
                             Remedy.steps().again(subject.pair().document()));
                 }
@@ -64,7 +65,7 @@ final class BudgetChange {
         OtherChange.check(new ChangedObject(subject.pair(), others, subject.versions(), subject.verdicts()));
     }
 
-    /** Whether Helm made the budget, and kubectl goes on with it for the first time. */
+    /** Whether Helm created the object, and kubectl applies it for the first time. */
     private static boolean isWithoutRecord(Pair pair) {
         Document before = pair.before();
         return before != null
@@ -99,8 +100,8 @@ final class BudgetChange {
                     Effect.AT_RISK,
                     BLOCKS,
                     pair.spot("spec"),
-                    "of " + now.pods() + " pods " + now.healthy() + " must stay available, so none can be evicted",
-                    "write maxUnavailable: 1, or leave the budget out for a single member");
+                    now.healthy() + " of " + Counts.of(now.pods(), "pod") + " must stay available, so none can be evicted",
+                    "set maxUnavailable: 1, or omit the PodDisruptionBudget for a single replica");
         }
         boolean allowedBefore = old != null && old.allowsLoss();
         if (now.allowsLoss() && !allowedBefore) {
@@ -108,12 +109,12 @@ final class BudgetChange {
                     Effect.AT_RISK,
                     MAJORITY,
                     pair.spot("spec"),
-                    "of " + now.pods() + " voting members, only " + now.healthy() + " have to be there",
-                    "write maxUnavailable: 1");
+                    "only " + now.healthy() + " of " + now.pods() + " voting members must stay available",
+                    "set maxUnavailable: 1");
         }
     }
 
-    /** How many pods it is about, how many of them have to be healthy, and whether they vote. */
+    /** How many pods it selects, how many of them must be healthy, and whether they vote. */
     private record Budget(int pods, int healthy, boolean vote) {
         static @Nullable Budget of(Document document, Documents documents) {
             Map<String, String> selector = Nodes.strings(document.root(), "spec", "selector", "matchLabels");

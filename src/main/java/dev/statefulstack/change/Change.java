@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
-/** What Kubernetes will do when the manifests of one version are applied over those of another. */
+/** The plan for a change: what Kubernetes will do when new manifests are applied over old ones, and how to apply them safely. */
 @CheckReturnValue
 public final class Change {
     private final List<Verdict> verdicts;
@@ -57,9 +57,9 @@ public final class Change {
     /**
      * Compares two versions.
      *
-     * @param systems what knows the members of each system
-     * @param from the cluster's version that the old manifests run on
-     * @param to the cluster's version that the new ones are applied to
+     * @param systems the rules of each system
+     * @param from the Kubernetes version that the old manifests run on
+     * @param to the Kubernetes version that the new manifests are applied to
      * @throws UnusableInputException if the two have no object in common, or are for several clusters
      */
     public static Change between(
@@ -112,7 +112,7 @@ public final class Change {
         List<Aside> beside = new ArrayList<>(after.asides());
         beside.addAll(types.variables());
         List<Aside.Told> asides = Aside.of(before.asides(), beside);
-        // Systems know better in which order their sets go.
+        // Runs last, so that a rollout order from a system's own rules takes precedence.
         SimultaneousRollouts.check(versions, rolling, systems, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
@@ -127,7 +127,7 @@ public final class Change {
                 "");
     }
 
-    /** The same change, where somebody else than you with kubectl applies it. */
+    /** Returns the plan for a tool such as Argo CD or Flux. The default is kubectl. */
     public Change appliedBy(Applier applier) {
         List<Verdict> judged = new ArrayList<>();
         for (Verdict verdict : verdicts) {
@@ -139,9 +139,9 @@ public final class Change {
     }
 
     /**
-     * The same change, where the API server was asked: it has the last word on what is rejected.
+     * Returns the plan with the results of a server-side dry run, which override the predicted rejections.
      *
-     * @param answers what it said to objects of the new version; empty for those that it takes
+     * @param answers the API server's error for each object of the new version; empty if it accepts the object
      */
     public Change judgedByServer(Map<Document, String> answers) {
         List<Verdict> judged = new ArrayList<>();
@@ -160,22 +160,22 @@ public final class Change {
                         Effect.REJECTED,
                         Invalid.RULE,
                         new Pair(null, document).spot(),
-                        "the API server says: " + Redactor.text(answer),
-                        Remedy.fix("change what the API server names"),
+                        "the API server responds: " + Redactor.text(answer),
+                        Remedy.fix("fix the error that the API server reports"),
                         0));
             }
         });
         return new Change(judged, applied, hint, applier, asides, builds, redactor, shell.context());
     }
 
-    /** The same change, whose commands name this context of kubectl. */
+    /** Returns the plan with commands that name this kubectl context. */
     public Change inContext(String context) {
         String program = new ShellLine(context, redactor::message).program();
         String notes = hint.replace("kubectl -n ", program + " -n ");
         return new Change(verdicts, applied, notes, applier, asides, builds, redactor, context);
     }
 
-    /** The rules that verdicts of no particular system name. */
+    /** The rules that are not specific to a system. */
     public static List<Rule> rules() {
         return Rule.in(
                 CommonRules.class,
@@ -203,7 +203,7 @@ public final class Change {
                 ClusterUpgrade.class);
     }
 
-    /** Whether they differ. */
+    /** Checks an object that is in both versions, and returns whether it changed. */
     private static boolean kept(
             Pair pair,
             Document before,
@@ -226,7 +226,7 @@ public final class Change {
         Invalid.check(pair, versions.kubernetes(), verdicts);
         DefaultKept.check(subject, comparison.kept());
         List<Difference> metadata = new ArrayList<>(subject.below("metadata"));
-        // Said once for the whole change.
+        // AddedAndRemoved reports it once for the whole change.
         metadata.removeIf(difference -> difference.behind(1).equals("namespace"));
         if (!metadata.isEmpty()) {
             StringJoiner paths = new StringJoiner("\n");
@@ -278,7 +278,7 @@ public final class Change {
         return false;
     }
 
-    /** Two folders without a common object, and without a set that goes on under another name, are a slip of the hand. */
+    /** Two versions without a common object or a renamed StatefulSet suggest a mistyped path. */
     private static void refuseUnrelated(Snapshot before, Snapshot after, List<Pair> pairs, Verdicts verdicts) {
         boolean related = before.isOneOfSeveral()
                 || before.documents().isEmpty()
@@ -294,7 +294,7 @@ public final class Change {
         if (!related) {
             throw new UnusableInputException("no object is in both versions\n  " + before.name() + " has "
                     + objects(before) + "\n  " + after.name() + " has " + objects(after)
-                    + "\n  give two versions of the same manifests, the old one first");
+                    + "\n  specify two versions of the same manifests, the old one first");
         }
     }
 
@@ -315,34 +315,34 @@ public final class Change {
                 : "";
     }
 
-    /** All verdicts, the worst effect first; within one effect, errors first, then in the order of the manifests. */
+    /** All verdicts, sorted by effect from most to least severe, then by severity, then in the order of the manifests. */
     public List<Verdict> verdicts() {
         return verdicts;
     }
 
-    /** Whether the change can be applied with these steps; else they say what to change instead. */
+    /** Whether the {@link #steps} apply the change. If not, they say what to change in the manifests instead. */
     public boolean isApplicable() {
         return Procedure.stops(verdicts).isEmpty();
     }
 
-    /** The whole procedure, in a safe order; empty where there is nothing to do. */
+    /** All steps, in a safe order; empty if there is nothing to do. */
     public List<Step> steps() {
         List<Step> stops = Procedure.stops(verdicts);
         List<Step> steps = stops.isEmpty() ? applier.around(Procedure.steps(verdicts, applied, builds)) : stops;
         return steps.stream().map(step -> step.printedBy(shell)).toList();
     }
 
-    /** A word of caution about how the versions were given; empty where there is none. */
+    /** Notes about the comparison, such as objects that could not be read from the cluster; empty if there are none. */
     public String hint() {
         return hint;
     }
 
-    /** Whether there is a verdict of one of the effects that no annotation allows. */
+    /** Whether a verdict has one of these effects, and is not allowed by an annotation. */
     public boolean has(Collection<Effect> effects) {
         return !of(effects).isEmpty();
     }
 
-    /** The verdicts of these effects that no annotation allows, the worst first. */
+    /** The verdicts with these effects that no annotation allows, the most severe first. */
     public List<Verdict> of(Collection<Effect> effects) {
         List<Verdict> found = new ArrayList<>();
         for (Verdict verdict : verdicts) {
@@ -353,14 +353,14 @@ public final class Change {
         return found;
     }
 
-    /** What stands beside the manifests of both versions. */
+    /** The files of both versions that were not compared. */
     List<Aside.Told> asides() {
         return asides;
     }
 
     /**
-     * Whether there is a difference that nobody has looked at, such as a patch of kustomize. The report names each one, and
-     * how to compare it.
+     * Whether a file changed that could not be compared, such as a Kustomize patch. The report lists these files, and says how
+     * to compare them.
      */
     public boolean isIncomplete() {
         return asides.stream().anyMatch(Aside.Told::isOpen);
@@ -372,23 +372,23 @@ public final class Change {
         return TextReport.summary(verdicts) + (open == 0 ? "" : ", " + open + " not compared");
     }
 
-    /** The report for people: by object, worst first, with the summary as its last line. */
+    /** The text report: an overview, the steps, the details by object, and the {@link #summary} as the last line. */
     public String text() {
         return TextReport.of(this);
     }
 
-    /** The part of the report that has the {@link #steps}; empty where there is nothing to do. */
+    /** The part of the text report that lists the {@link #steps}; empty if there is nothing to do. */
     public String procedure() {
         return TextReport.procedure(this);
     }
 
-    /** The report for programs, one JSON object that ends in a line feed. */
+    /** The JSON report: one object, followed by a line feed. */
     public String json() {
         return Json.write(JsonReport.of(this));
     }
 
     /**
-     * The reports on several clusters for people. Where the same happens in some of them, it is told once.
+     * The text reports for several Kubernetes clusters. Identical reports are printed once.
      *
      * @param changes by the folders of the clusters, in their order
      */
@@ -402,8 +402,8 @@ public final class Change {
     }
 
     /**
-     * The reports on all clusters of a repository for programs, as that on a single one: its fields have what happens in all of
-     * them, and {@code environments} has each.
+     * The JSON report for all clusters of a repository. Its top-level fields are those of a single report and cover all
+     * clusters; {@code environments} has one report per cluster.
      *
      * @param changes by the folders of the clusters, in their order
      */
@@ -415,7 +415,7 @@ public final class Change {
     }
 
     /**
-     * The reports on several environments for programs, one JSON object that ends in a line feed.
+     * The JSON reports for several environments: one object, followed by a line feed.
      *
      * @param changes by the names of the environments, in their order
      */
@@ -424,8 +424,8 @@ public final class Change {
     }
 
     /**
-     * The reports on several environments as a comment on a pull request, in GitHub's and GitLab's Markdown. Its first line
-     * is a mark by which the comment can be found and replaced.
+     * The reports for several environments as a pull request comment, in GitHub's and GitLab's Markdown. The first line is a
+     * marker with which CI can find and replace the comment.
      *
      * @param changes by the names of the environments, in their order
      */

@@ -5,7 +5,7 @@ import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One object that is in both versions and differs, as an examiner of its kind sees it. */
+/** An object that differs between the versions, as input for the checks of its kind. */
 record ChangedObject(Pair pair, List<Difference> differences, Versions versions, Verdicts verdicts) {
     KubernetesVersion kubernetes() {
         return versions.kubernetes();
@@ -46,7 +46,7 @@ record ChangedObject(Pair pair, List<Difference> differences, Versions versions,
         verdicts.add(effect, rule, difference.at(pair), what, remedy);
     }
 
-    /** Reports a field that changes where it stands. */
+    /** Reports a field that changes without replacing pods. */
     void inPlace(Difference difference, String what) {
         add(
                 Effect.IN_PLACE,

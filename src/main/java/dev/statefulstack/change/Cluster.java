@@ -21,34 +21,34 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A running cluster, as the user's own kubectl sees it. It is only read, and Secrets are not even that. */
+/** A live cluster, accessed through the user's kubectl. {@code plan} only reads it, and never reads Secrets. */
 public final class Cluster {
-    /** What stacks make, besides the custom resources of others. */
+    /** The kinds that stacks generate, apart from custom resources. */
     private static final String KINDS =
             "statefulsets,deployments,services,configmaps,poddisruptionbudgets,networkpolicies,jobs,cronjobs";
 
-    /** Nobody can have created an object of a type that the server does not know. */
+    /** No object can exist of a kind that the API server does not serve. */
     private static final Pattern UNKNOWN_TYPE =
             Pattern.compile("(error: )?resource mapping not found .*|ensure CRDs .*");
 
-    /** What kubectl says before the server's own words. */
+    /** The prefix that kubectl adds to the API server's message. */
     private static final Pattern PREAMBLE = Pattern.compile(
             "(?s)^.*\"STDIN\": |^(error: )?resource mapping not found .*?: (?=no matches)|^Error from server [^:]*: ");
 
-    /** The words of Kubernetes' own authorizers; admission plugins forbid things in other words. */
+    /** The message of Kubernetes' authorizers. Admission plugins word their denials differently. */
     private static final Pattern NOT_ALLOWED = Pattern.compile(" cannot (create|patch|update|get) resource ");
 
-    /** Lines of kubectl's own log, which stand between what it says. */
+    /** kubectl's log lines, which are mixed with its error messages. */
     private static final Pattern LOG = Pattern.compile("(?m)^[EWI][0-9]{4} .*\\R?");
 
-    /** A server that does not answer ends no call by itself. */
+    /** Without a timeout, a call to an unresponsive API server never returns. */
     private static final int SECONDS = 300;
 
     private final List<String> program = new ArrayList<>();
     private final String context;
     private final PrintStream err;
 
-    /** @param context that of kubectl's configuration, or null for the current one */
+    /** @param context a kubeconfig context, or null for the current one */
     public Cluster(@Nullable String context, PrintStream err) {
         program.add("kubectl");
         if (context != null) {
@@ -66,8 +66,8 @@ public final class Cluster {
     /**
      * Runs kubectl.
      *
-     * @param seconds after which it is ended
-     * @throws UnusableInputException if there is no such program, or it does not end
+     * @param seconds the timeout
+     * @throws UnusableInputException if kubectl is not installed, or times out
      */
     public Program.Answer run(int seconds, List<String> words) {
         return run(seconds, "", words);
@@ -81,7 +81,7 @@ public final class Cluster {
     }
 
     /**
-     * What the cluster has of a version, and what stacks made before of which the version has the rest.
+     * Reads the live objects for a version, including those that its stacks generated earlier.
      *
      * @throws UnusableInputException if not all of it can be read
      */
@@ -159,9 +159,9 @@ public final class Cluster {
     }
 
     /**
-     * Lets the API server judge a version, without applying it.
+     * Runs a server-side dry run.
      *
-     * @return what it says to each object that it can judge; empty for those that it takes
+     * @return the error for each object that could be validated; empty for those that the API server accepts
      */
     public Map<Document, String> judge(Snapshot version) {
         List<Document> asked = version.documents().stream()
@@ -181,7 +181,7 @@ public final class Cluster {
         List<String> taken = new ArrayList<>(all.text().lines().toList());
         boolean mayAsk = true;
         for (Document document : asked) {
-            // What one call says about several objects is in no order.
+            // kubectl prints the errors for several objects in no fixed order.
             String answer = taken.remove(resource(document)) ? "" : refusal(document);
             if (NOT_ALLOWED.matcher(answer).find()) {
                 mayAsk = false;
@@ -191,13 +191,13 @@ public final class Cluster {
         }
         if (!mayAsk) {
             err.println(
-                    "note: the API server does not judge all objects, because you may not apply them. Nothing would be"
-                            + " changed, but it asks for the same rights.");
+                    "note: the server-side dry run skipped objects that you have no permission to apply. A dry run changes"
+                            + " nothing, but needs the same RBAC permissions.");
         }
         return answers;
     }
 
-    /** Whether the object lacks only its namespace, which the version brings along. */
+    /** Whether the only error is a missing namespace that the version itself creates. */
     private static boolean lacksNamespaceOf(Snapshot version, String answer) {
         return version.documents().stream()
                 .anyMatch(document -> document.kind().equals("Namespace")

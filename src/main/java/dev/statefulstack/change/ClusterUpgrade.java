@@ -6,16 +6,16 @@ import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.List;
 
-/** What another version of the cluster does to manifests that stay as they are. */
+/** The effects of a Kubernetes upgrade on existing StatefulSets. */
 record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersion to, Verdicts verdicts) {
     private static final Rule VALIDATED = Rule.error(
             "cluster-upgrade-validates-templates",
-            "from Kubernetes 1.34 on, the pod template is validated when a set is created: the existing set keeps"
+            "Kubernetes 1.34 and later validate the pod template when a StatefulSet is created: the existing one keeps"
                     + " running, but it cannot be created again",
             "kubernetes/kubernetes pkg/apis/apps/validation/validation.go ValidatePodTemplateSpecForStatefulSet");
     private static final Rule STUCK = Rule.warning(
             "cluster-upgrade-parallel-stuck",
-            "in Kubernetes 1.35.0 to 1.35.3, a broken pod of a set with podManagementPolicy: Parallel blocks the"
+            "in Kubernetes 1.35.0 to 1.35.3, a broken pod of a StatefulSet with podManagementPolicy: Parallel blocks the"
                     + " update that would repair it",
             "kubernetes/kubernetes issue 137409");
     private static final Rule POD_INDEX = Rule.warning(
@@ -25,13 +25,13 @@ record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersi
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go updateIdentity");
     private static final Rule DNS = Rule.info(
             "cluster-upgrade-dns-cache",
-            "from 1.32 on, kubeadm's CoreDNS does not cache names of the cluster, so new and removed members are"
+            "from Kubernetes 1.32 on, kubeadm's CoreDNS does not cache cluster-internal names, so new and removed members are"
                     + " visible immediately",
             "kubernetes/kubernetes pull request 128359");
     private static final Rule DEFAULTS = Rule.info(
             "cluster-upgrade-may-roll",
-            "below 1.34, templates are compared after defaults are filled in, so a control plane with a new default"
-                    + " may replace pods by itself",
+            "before Kubernetes 1.34, pod templates are compared after defaulting, so a control plane with a new default"
+                    + " may start a rolling restart",
             "kubernetes/kubernetes feature StatefulSetSemanticRevisionComparison");
 
     private static final String INDEX_LABEL = "apps.kubernetes.io/pod-index";
@@ -51,17 +51,17 @@ record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersi
                         STUCK,
                         set.pair().spot("spec", "podManagementPolicy"),
                         "Parallel, on 1.35",
-                        "upgrade to 1.35.4 or later, or delete the broken pod by hand");
+                        "upgrade to 1.35.4 or later, or delete the broken pod manually");
             }
             if (passes(28) && Nodes.holds(set.after().document().root(), INDEX_LABEL)) {
                 verdicts.add(
                         Effect.AT_RISK,
                         POD_INDEX,
                         set.pair().spot("spec", "template"),
-                        INDEX_LABEL + " is read here",
+                        "the pod template reads " + INDEX_LABEL,
                         Remedy.steps()
                                 .after(
-                                        "Restart these pods after the upgrade of the cluster.",
+                                        "Restart these pods after the Kubernetes upgrade.",
                                         List.of(
                                                 Actions.restart(set.after().document()),
                                                 Actions.rolled(set.after().document()))));

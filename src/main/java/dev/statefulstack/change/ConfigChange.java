@@ -25,11 +25,11 @@ final class ConfigChange {
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidateSecretUpdate");
     private static final Rule KEPT = Rule.warning(
             "secret-string-data-kept",
-            "the server copied the key into data, and no apply removes it there",
+            "the API server copied the key from stringData to data, and an apply does not remove it from there",
             "kubernetes/kubernetes pkg/apis/core/v1/conversion.go Convert_v1_Secret_To_core_Secret");
     private static final Rule LATER = Rule.warning(
             "config-not-before-restart",
-            "variables and sub-path mounts are read when a container starts, and this change does not restart it",
+            "environment variables and subPath mounts are read when a container starts, and this change does not restart it",
             "kubernetes/kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables; Kubernetes documentation: ConfigMaps");
 
     private static final Rule RENAMED = Rule.info(
@@ -84,7 +84,7 @@ final class ConfigChange {
         }
     }
 
-    /** Whether the difference only says that the ConfigMap is named by its content. */
+    /** Whether the difference comes only from the content hash in the ConfigMap's name. */
     static boolean isOfName(Pair pair, Difference difference) {
         if (!pair.isRenamed() || !difference.startsWith("metadata")) {
             return false;
@@ -187,7 +187,7 @@ final class ConfigChange {
                     Effect.IGNORED,
                     LATER,
                     spot,
-                    keys(data) + "\n" + later + ": not before a restart",
+                    keys(data) + "\n" + later + ": no effect before a restart",
                     users.restart(Remedy.steps()));
         }
     }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Who reads the changed keys of a ConfigMap or a Secret, and when. */
+/** Which workloads read the changed keys of a ConfigMap or a Secret, and when. */
 final class ConfigUsers {
     private final ChangedObject subject;
     private final RotationVerdicts credentials;
@@ -53,27 +53,27 @@ final class ConfigUsers {
         return String.join(", ", later);
     }
 
-    /** Where nobody has to restart: who gets the new values, and how. */
+    /** If no restart is needed: which workloads get the new values, and how. */
     String soon() {
         if (!files.isEmpty()) {
             return String.join(", ", files)
-                    + ": mounted files are updated within about two minutes; most processes must be told to reload them";
+                    + ": mounted files are updated within about two minutes; most processes need a reload to use them";
         }
         if (replaced) {
             return "the pods that read it are replaced anyway";
         }
         if (!nextRuns.isEmpty()) {
-            return String.join(", ", nextRuns) + ": with the next run";
+            return String.join(", ", nextRuns) + ": takes effect at the next run";
         }
-        return forNew ? "only members without data read it" : "no pod here reads it";
+        return forNew ? "only members without data read it" : "no pod in these manifests reads it";
     }
 
-    /** Adds the steps after which everybody has read the new values. */
+    /** Adds the steps after which all workloads have read the new values. */
     Remedy restart(Remedy remedy) {
         List<Action> commands = new ArrayList<>(serverRestarts);
         commands.addAll(restarts);
         if (!commands.isEmpty()) {
-            remedy.after("Restart the pods that read their configuration only at the start.", commands);
+            remedy.after("Restart the pods that read their configuration only at startup.", commands);
         }
         if (!deletions.isEmpty()) {
             remedy.after(
@@ -83,7 +83,7 @@ final class ConfigUsers {
         return remedy;
     }
 
-    /** Those that roll in the same step see the new data, since the order of the documents is theirs. */
+    /** A workload that rolls in the same apply gets the new data from its new pods. */
     private void add(ConfigReader reader) {
         Workload workload = reader.workload();
         if (credentials.stops(workload.document())) {
@@ -97,7 +97,7 @@ final class ConfigUsers {
                 .toList();
         boolean isRead = rotations.stream().anyMatch(rotation -> needsRestart(rotation, reader));
         boolean hasFiles = false;
-        // What the system has declared about a key replaces what is true of any key.
+        // Keys that hold a declared credential follow its rules instead of the general ones.
         Set<String> keys = new TreeSet<>(reader.keys());
         rotations.forEach(rotation -> keys.remove(rotation.now().key()));
         if (rotations.isEmpty() || !keys.isEmpty()) {
@@ -146,7 +146,7 @@ final class ConfigUsers {
         };
     }
 
-    /** It has ended, so the server has a copy or a keystore of the old files. Sidecars still run. */
+    /** An init container has exited, so the server has a copy or a keystore of the old files. Sidecars still run. */
     private static boolean isReadByInitContainer(ConfigReader reader) {
         return reader.workload().initContainers().stream()
                 .anyMatch(init -> !Nodes.text(init, "restartPolicy").equals("Always")

@@ -18,12 +18,12 @@ import java.util.StringTokenizer;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What in a set's template decides whether members find their data again. */
+/** Changes to a StatefulSet after which members may not find, or be unable to read, their data. */
 record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
     private static final Rule USER = Rule.warning(
             "pod-user-changed",
-            "existing files keep their old owner, so the process may not be able to read them; or the owner of"
-                    + " every file is changed at the mount, which takes long on a full volume",
+            "existing files keep their old owner, so the process may not be able to read them; or the kubelet changes the"
+                    + " owner of every file at mount time, which is slow on a full volume",
             "k8s.io/api core/v1 types.go PodSecurityContext fsGroup, fsGroupChangePolicy");
     private static final Rule PATH = Rule.error(
             "data-path-changed",
@@ -35,7 +35,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
             "statefulstack");
     private static final Rule CLAIM_NAME = Rule.error(
             "claim-names-changed",
-            "volumes are found by the names of their claims, so members get new, empty volumes; the old ones are"
+            "a StatefulSet finds its volumes by PVC name, so members get new, empty volumes; the old ones are"
                     + " orphaned",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getPersistentVolumeClaimName");
 
@@ -54,7 +54,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
                         difference.values(),
                         "try it on one pod: set spec.updateStrategy.rollingUpdate.partition to "
                                 + (set.after().replicas() - 1)
-                                + ", apply, look at its log, then set it to 0");
+                                + ", apply, check that pod's log, then set the partition to 0");
             }
         }
         for (MapNode container : set.after().containers()) {
@@ -69,7 +69,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
         }
     }
 
-    /** Whether it has the same value for every container, wherever it stands. */
+    /** Whether each container's effective value stays the same, whether it is set on the pod or on the container. */
     private boolean isSame(String field) {
         List<MapNode> before = set.before().containers();
         // The only one may have another name now.
@@ -108,14 +108,14 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
                 Effect.AT_RISK,
                 CLAIM_NAME,
                 subject.pair().spot("spec", "volumeClaimTemplates"),
-                "the claim template " + String.join(", ", gone) + " was removed, so new pods no longer find "
+                "the volume claim template " + String.join(", ", gone) + " was removed, so new pods no longer mount "
                         + String.join(", ", volumes),
-                "keep the name; else copy or rebind each volume before the set is created again");
+                "keep the name; otherwise, copy or rebind each volume before the StatefulSet is recreated");
     }
 
     // ---- where data is
 
-    /** The paths at which claims are mounted, with their sub-paths, by claim. */
+    /** The mount paths of each PVC, with their subPaths. */
     private static Map<String, String> claimMounts(Workload set, MapNode container) {
         Map<String, String> mounts = new LinkedHashMap<>();
         for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
@@ -125,7 +125,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
                 String below = Nodes.text(mount, "subPath") + Nodes.text(mount, "subPathExpr");
                 mounts.merge(
                         volume,
-                        below.isEmpty() ? place : place + " (sub-path " + below + ")",
+                        below.isEmpty() ? place : place + " (subPath " + below + ")",
                         (first, second) -> first + ", " + second);
             }
         }
@@ -151,20 +151,20 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
                                         "volumeMounts",
                                         Nodes.find(before, "volumeMounts"),
                                         Nodes.find(after, "volumeMounts")),
-                        "the volume " + mount.getKey() + " was mounted at " + mount.getValue() + ", and now "
-                                + (place.isEmpty() ? "nowhere" : "at " + place),
+                        "the volume " + mount.getKey() + " was mounted at " + mount.getValue() + ", and is now "
+                                + (place.isEmpty() ? "not mounted" : "at " + place),
                         "keep the path, or move the data on every member first");
             }
         }
     }
 
-    /** Then the claim itself is what the user is told about. */
+    /** A removed volume claim template has its own verdict. */
     private boolean isClaimGone(String claim) {
         return Recreation.claims(set.before()).containsKey(claim)
                 && !Recreation.claims(set.after()).containsKey(claim);
     }
 
-    /** A variable, or the arguments together, which named a directory on a claim and now names another. */
+    /** Reports variables and arguments that named a directory on a PVC, and now name a different one. */
     private void paths(MapNode before, MapNode after) {
         List<String> roots = mountPaths(set.before(), before);
         for (MapNode variable : Nodes.maps(before, "env")) {
@@ -197,7 +197,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
             @Nullable Set<String> after,
             @Nullable Node nodeBefore,
             @Nullable Node nodeAfter) {
-        // A variable that is gone leaves the server's own default, of which nothing is known.
+        // Without the variable, the server uses its default, which is unknown.
         if (before.isEmpty() || after == null || after.containsAll(before)) {
             return;
         }
@@ -222,7 +222,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
         return paths;
     }
 
-    /** The paths at or below {@code roots} that the texts name. */
+    /** The paths at or below {@code roots} that the strings contain. */
     private static Set<String> on(List<String> roots, @Nullable Node node) {
         TreeSet<String> found = new TreeSet<>();
         if (node instanceof ListNode list) {
@@ -245,7 +245,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean judged) {
 
     // ---- what wrote the data
 
-    /** Systems say for themselves what an older version means to them. */
+    /** Reports a downgrade, unless the system has its own rule for that. */
     private void image(MapNode before, MapNode after) {
         if (judged) {
             return;

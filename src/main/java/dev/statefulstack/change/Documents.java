@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
-/** All manifests of one version, with indexes: each question about thousands of them costs what its answer is long. */
+/** All manifests of one version, indexed so that a lookup takes time proportional to its result. */
 public final class Documents {
     private static final String SEPARATORS = " \t\n,;=@\"'/[](){}:";
 
@@ -33,7 +33,7 @@ public final class Documents {
     private final Map<String, List<Workload>> workloads = new HashMap<>();
     private final Map<String, List<Workload>> byLabel = new HashMap<>();
 
-    /** By namespace and name; filled at the first question, since most changes ask none. */
+    /** By namespace and name. Built on first use, since most changes never need it. */
     private @Nullable Map<String, Set<Document>> naming;
 
     Documents(List<Document> all) {
@@ -77,7 +77,7 @@ public final class Documents {
         return workload == null ? List.of() : List.of(workload.document());
     }
 
-    /** Those whose pods have all these labels, or get them from the controller. */
+    /** The workloads whose pods have all these labels, including those that the controller adds. */
     List<Workload> selected(String namespace, Map<String, String> selector) {
         if (selector.isEmpty()) {
             return List.of();
@@ -96,7 +96,7 @@ public final class Documents {
                 .toList();
     }
 
-    /** Whose pods refer to the object; null where none do. */
+    /** A workload whose pods refer to the object; null if there is none. */
     @Nullable
     Document userOf(Document object) {
         for (Document document : naming(object.namespace(), object.name())) {
@@ -109,7 +109,7 @@ public final class Documents {
         return null;
     }
 
-    /** ConfigMaps and workloads with a text in which the name stands, alone or before a dot. */
+    /** The ConfigMaps and workloads with a string that contains the name, alone or before a dot. */
     public Collection<Document> naming(String namespace, String name) {
         if (naming == null) {
             Map<String, Set<Document>> found = new HashMap<>();
@@ -139,7 +139,7 @@ public final class Documents {
         }
     }
 
-    /** What in a text could be names of objects: its words, up to their first dot. */
+    /** The possible object names in a string: its words, each up to its first dot. */
     static List<String> names(String text) {
         List<String> names = new ArrayList<>();
         StringTokenizer tokens = new StringTokenizer(text, SEPARATORS);

@@ -7,14 +7,14 @@ import dev.statefulstack.plan.Names;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands that a person can paste into a shell, whatever a manifest says. */
+/** kubectl commands that are safe to paste into a shell, whatever the manifests contain. */
 public final class Kubectl {
-    /** No cluster bears more pods of one set; what a file says beyond that is not written out. */
+    /** No cluster runs more pods of one StatefulSet. The limit keeps an absurd replica count from exhausting memory. */
     static final int MOST_PODS = 10_000;
 
     private Kubectl() {}
 
-    /** {@code kubectl -n production} and the words; the namespace only where the object says it. */
+    /** {@code kubectl -n production} with the arguments. The namespace is omitted if the object has none. */
     public static String call(Document document, String... words) {
         return ShellLine.PLAIN.kubectl(document.namespace(), List.of(words));
     }
@@ -31,7 +31,7 @@ public final class Kubectl {
         return call(set.document(), all.toArray(String[]::new));
     }
 
-    /** The pods of the set as it is, the highest ordinal first. */
+    /** The StatefulSet's pod names, the highest ordinal first. */
     public static List<String> pods(Workload set) {
         List<String> pods = new ArrayList<>();
         for (int i = Math.min(set.replicas(), MOST_PODS) - 1; i >= 0; i--) {
@@ -40,7 +40,7 @@ public final class Kubectl {
         return pods;
     }
 
-    /** As a shell takes it for one word, on one line. */
+    /** Quotes a string as one shell word, on one line. */
     public static String word(String text) {
         if (!Printable.line(text).equals(text)) {
             return "$'" + Printable.line(text.replace("\\", "\\\\").replace("'", "\\'")) + "'";

@@ -1,19 +1,20 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.check.Rule;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 
-/** Verdicts for a comment on a pull request: the decision first, details folded. */
+/** The report of {@code plan} as a pull request comment: the overview, then the steps and the details, both collapsed. */
 final class MarkdownReport {
-    /** Those who post the comment find the old one by this line. */
+    /** CI jobs find their previous comment by this line. */
     private static final String MARK = "<!-- statefulstack plan -->\n";
 
-    /** Longer tables hide what matters; the rest is in the details. */
-    private static final int MOST = 10;
-
-    /** GitHub refuses comments of more than 65536 characters. Source: its GraphQL schema, AddCommentInput. */
+    /** GitHub rejects comments of more than 65536 characters. Source: its GraphQL schema, AddCommentInput. */
     private static final int LONGEST = 60_000;
 
     private MarkdownReport() {}
@@ -29,7 +30,8 @@ final class MarkdownReport {
             }
             out.append("### ").append(environment.isEmpty() ? "plan" : text(environment));
             out.append(": ").append(text(change.summary())).append("\n\n");
-            dangers(change, out);
+            overview(change, out);
+            risks(change, out);
             procedure(change, out);
             String details = "```text\n" + fenced(TextReport.objects(change)) + "```\n";
             boolean fits = out.length() + details.length() < LONGEST;
@@ -44,21 +46,30 @@ final class MarkdownReport {
         return Printable.text(out.toString());
     }
 
-    private static void dangers(Change change, StringBuilder out) {
-        List<Verdict> dangers = change.of(Effect.FAILING);
-        if (dangers.isEmpty()) {
+    private static void overview(Change change, StringBuilder out) {
+        Overview overview = new Overview(change);
+        out.append("**").append(overview.headline()).append("**\n\n");
+        List<String> impact = overview.impact();
+        impact.forEach(line -> out.append("- ").append(text(line)).append('\n'));
+        out.append(impact.isEmpty() ? "" : "\n");
+    }
+
+    private static void risks(Change change, StringBuilder out) {
+        List<Verdict> risks = change.of(Effect.FAILING);
+        if (risks.isEmpty()) {
             return;
         }
         out.append("| | what | why |\n|---|---|---|\n");
-        for (Verdict verdict : dangers.subList(0, Math.min(MOST, dangers.size()))) {
+        Set<Rule> explained = new HashSet<>();
+        for (Verdict verdict : risks.subList(0, Math.min(Overview.MOST, risks.size()))) {
+            String why = explained.add(verdict.rule()) ? verdict.rule().why() : "see " + verdict.id() + " above";
             out.append("| **").append(verdict.effect()).append("** | ");
             out.append(text(verdict.spot().object().title())).append("<br>");
-            out.append(text(verdict.what()))
-                    .append(" | ")
-                    .append(text(verdict.rule().why()))
-                    .append(" |\n");
+            out.append(text(verdict.what())).append(" [").append(verdict.id()).append("] | ");
+            out.append(text(why)).append(" |\n");
         }
-        out.append(dangers.size() > MOST ? "\n" + (dangers.size() - MOST) + " more are in the details.\n\n" : "\n");
+        int more = risks.size() - Overview.MOST;
+        out.append(more > 0 ? "\n" + Counts.of(more, "more is", "more are") + " in the details.\n\n" : "\n");
     }
 
     private static void procedure(Change change, StringBuilder out) {
@@ -70,7 +81,7 @@ final class MarkdownReport {
         } else if (change.steps().size() == 1
                 && change.steps().get(0).commands().isEmpty()) {
             out.append(text(change.steps().get(0).title())).append("\n\n");
-        } else if (change.steps().size() > 1 || change.has(Effect.FAILING)) {
+        } else if (!change.steps().isEmpty()) {
             StringBuilder steps = new StringBuilder();
             int number = 0;
             for (Step step : change.steps()) {
@@ -81,15 +92,15 @@ final class MarkdownReport {
                             .append("\n   ```\n\n");
                 }
             }
-            folded("What to do: " + number + (number == 1 ? " step" : " steps"), steps.toString(), out);
+            folded("What to do: " + Counts.of(number, "step"), steps.toString(), out);
         }
     }
 
-    /** What makes a difference must not be folded away. */
+    /** Changed files that were not compared are never collapsed. */
     private static void asides(Change change, StringBuilder out) {
         String asides = TextReport.asides(change);
         if (change.isIncomplete()) {
-            out.append("**Something that changed was not compared:**\n\n```text\n")
+            out.append("**These files were not compared:**\n\n```text\n")
                     .append(fenced(asides))
                     .append("```\n\n");
         } else if (!asides.isEmpty()) {
@@ -105,7 +116,7 @@ final class MarkdownReport {
                 .append("\n</details>\n\n");
     }
 
-    /** Nothing in it is markup: names and values come from manifests. */
+    /** Escapes all markup, because names and values come from manifests. */
     private static String text(String text) {
         StringBuilder safe = new StringBuilder();
         for (char c : text.strip().toCharArray()) {
@@ -120,7 +131,7 @@ final class MarkdownReport {
         return safe.toString();
     }
 
-    /** A text cannot end the block that it stands in. */
+    /** Keeps a string from closing its code fence. */
     private static String fenced(String text) {
         return text.replace("```", "'''");
     }

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whether a list names every member of a set, as systems have it whose members vote: ZooKeeper's servers, etcd's initial
- * cluster, Kafka's voters. Seeds name some of the members, so they are none.
+ * Detects a list that names every member of a StatefulSet, which suggests that the members vote: ZooKeeper's servers, etcd's
+ * initial cluster, Kafka's voters. A seed list names only some members, so it does not count.
  */
 final class MemberList {
     private static final Pattern RANGE = Pattern.compile("([a-z0-9][a-z0-9.-]*)-\\{([0-9]{1,4})\\.{2,3}([0-9]{1,4})}");
@@ -26,7 +26,7 @@ final class MemberList {
         if (set.replicas() < 2) {
             return false;
         }
-        // Most lists stand in the set itself.
+        // Most lists are in the StatefulSet itself.
         if (hasList(set.document(), set)) {
             return true;
         }
@@ -68,7 +68,7 @@ final class MemberList {
         return false;
     }
 
-    /** The members that a text names one by one, or as {@code minio-{0...3}}. */
+    /** The members that a string names one by one, or as {@code minio-{0...3}}. */
     private static Set<String> named(String text, Workload set) {
         Set<String> members = new TreeSet<>();
         for (String name : Documents.names(text)) {
@@ -93,7 +93,7 @@ final class MemberList {
                 && Names.isDecimal(name.substring(set.name().length() + 1), 4);
     }
 
-    /** The members in all lists of the set and of its ConfigMaps; a single name is no list. */
+    /** The members in all lists of the StatefulSet and its ConfigMaps. A single name is not a list. */
     static Set<String> peers(Workload set, Documents documents) {
         Set<String> peers = new TreeSet<>();
         peers(set.template(), set, peers);

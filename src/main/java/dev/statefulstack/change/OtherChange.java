@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Kinds that hold nothing but fields which act at once, some of which never change. */
+/** All other kinds, whose fields either take effect immediately or are immutable. */
 final class OtherChange {
     private static final Rule IMMUTABLE = Rule.fatal(
             "immutable-field",
-            "the API server refuses the object, and with it every other change of the object",
+            "the field is immutable, so the API server rejects the object, including all other changes to it",
             "kubernetes/kubernetes pkg/apis/rbac/validation, kubernetes/kubernetes pkg/apis/storage/validation, kubernetes/kubernetes pkg/apis/scheduling/validation");
 
-    /** The fields that never change, by kind. */
+    /** The immutable fields, by kind. */
     private static final Map<String, List<String>> FROZEN = new LinkedHashMap<>();
 
-    /** The only fields of the spec that may change, of kinds where most may not. */
+    /** The only mutable fields of the spec, for kinds whose spec is mostly immutable. */
     private static final Map<String, List<String>> FREE = new LinkedHashMap<>();
 
     static {
@@ -100,7 +100,7 @@ final class OtherChange {
         };
     }
 
-    /** Larger than any where there is none. */
+    /** An absent number is larger than any other. */
     private static long number(@Nullable Node node) {
         String text = Nodes.text(node);
         return Names.isDecimal(text, 18) ? Long.parseLong(text) : Long.MAX_VALUE;

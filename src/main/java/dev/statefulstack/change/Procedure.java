@@ -19,8 +19,8 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 
 /**
- * How a whole change is applied, from the remedies of all verdicts: what comes before, then the manifests, with the sets that
- * must not restart together one after the other, then the clients of rotated passwords, then the rest. A change that must not be applied has no such steps.
+ * Orders the remedies of all verdicts: preparations, then the manifests (one at a time for StatefulSets that must not restart
+ * together), then the clients of rotated passwords, then the rest. A change that must not be applied has no such steps.
  */
 final class Procedure {
     private final List<Verdict> verdicts;
@@ -44,7 +44,7 @@ final class Procedure {
         this.builds = builds;
     }
 
-    /** Where there are any, they are all that is to be done: each is a reason not to apply the change. */
+    /** The reasons not to apply the change, each with its fix. If there are any, they replace all other steps. */
     static List<Step> stops(List<Verdict> verdicts) {
         Set<Step> stops = new LinkedHashSet<>();
         for (Verdict verdict : verdicts) {
@@ -62,7 +62,7 @@ final class Procedure {
      * What to do, in order.
      *
      * @param applied the documents of the new version that are new or differ
-     * @param builds for each file that kustomize changes on its way to the cluster, the folder that is applied instead
+     * @param builds for each file that Kustomize transforms, the folder that is applied instead
      */
     static List<Step> steps(List<Verdict> verdicts, List<Document> applied, Map<String, String> builds) {
         Procedure procedure = new Procedure(verdicts, builds);
@@ -123,7 +123,7 @@ final class Procedure {
         return new Step("Delete " + job + " and apply it again, so that it reads the new values.", commands);
     }
 
-    /** Steps with the same title are one. */
+    /** Merges steps with the same title. */
     private static void collect(Collection<Step> steps, Map<String, List<Action>> all) {
         for (Step step : steps) {
             all.computeIfAbsent(step.title(), title -> new ArrayList<>()).addAll(step.actions());
@@ -184,14 +184,14 @@ final class Procedure {
                 Unit unit = new Unit();
                 unit.add(selection.of(set));
                 steps.add(unit.step("Apply " + set.document() + " alone, and wait until its pods are replaced."
-                        + (selection.isApart(set) ? "" : " It needs a file of its own for this.")));
+                        + (selection.isApart(set) ? "" : " Move it to a separate file for this.")));
             }
         }
     }
 
     /** What was read from standard input cannot be read again. */
     private static String unsaved(Set<String> files) {
-        return files.contains("") ? " They are in no file: apply them as they were made." : "";
+        return files.contains("") ? " The manifests are not in a file: generate them again, and pipe them to kubectl apply." : "";
     }
 
     private static String file(Document document) {
@@ -245,7 +245,7 @@ final class Procedure {
     }
 
     /**
-     * The parts of one file: each set that has its turn with what has the same label, and all that is common.
+     * Splits one file by label: one part for each StatefulSet that is applied separately, and one for the common objects.
      *
      * @param label by which the sets differ; empty where there is one set or none, or no such label
      * @param within a label selector that all parts have to match; empty for none

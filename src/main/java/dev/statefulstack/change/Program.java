@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A program of the user's, such as git or kubectl. */
+/** Runs one of the user's programs, such as git or kubectl. */
 public final class Program {
-    /** What a call wrote, and how it ended. */
+    /** The output and exit code of a run. */
     public static final class Answer {
         private final int exitCode;
         private final byte[] out;
@@ -40,7 +41,7 @@ public final class Program {
             return err;
         }
 
-        /** The same without some of what it wrote to its standard error. */
+        /** Removes the matching lines from the standard error. */
         Answer without(Pattern lines) {
             return new Answer(exitCode, out, lines.matcher(err).replaceAll("").strip());
         }
@@ -49,11 +50,11 @@ public final class Program {
     private Program() {}
 
     /**
-     * Runs it to its end.
+     * Runs a command, and waits until it exits.
      *
-     * @param seconds after which it is ended
+     * @param seconds the timeout
      * @param input for its standard input
-     * @throws UnusableInputException if it cannot be run, or does not end in time
+     * @throws UnusableInputException if it cannot be run, or times out
      */
     public static Answer run(List<String> command, int seconds, String input) {
         String name = command.get(0);
@@ -64,10 +65,10 @@ public final class Program {
             Drain out = new Drain(process.getInputStream());
             write(input, process);
             if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-                throw new UnusableInputException(name + " did not end within " + seconds + " seconds");
+                throw new UnusableInputException(name + " timed out after " + Counts.of(seconds, "second"));
             }
-            String said = new String(problem.bytes(), StandardCharsets.UTF_8);
-            return new Answer(process.exitValue(), out.bytes(), said.strip());
+            String err = new String(problem.bytes(), StandardCharsets.UTF_8);
+            return new Answer(process.exitValue(), out.bytes(), err.strip());
         } catch (IOException e) {
             throw new UnusableInputException(name + " cannot be run: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -86,14 +87,14 @@ public final class Program {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // It ended without reading, and says why.
+            // It exited without reading its input, and its standard error says why.
             if (process.isAlive()) {
                 throw e;
             }
         }
     }
 
-    /** Reads one of the streams, since a process waits for ever when nobody reads the other. */
+    /** Reads one stream in the background, because a process blocks when either of its pipes is full. */
     private static final class Drain extends Thread {
         private final InputStream stream;
         private final ByteArrayOutputStream read = new ByteArrayOutputStream();

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Changes what cannot change: the set is deleted without its pods and made anew, and the new one adopts them by name and
- * selector. Claim templates are no part of a revision, so pods whose template is the same are not even restarted.
+ * Changes an immutable field: the StatefulSet is deleted without its pods and recreated, and the new one adopts them by name
+ * and selector. Volume claim templates are not part of a revision, so pods with an unchanged template do not restart.
  * Source: pkg/controller/statefulset/stateful_set.go getPodsForStatefulSet, adoptOrphanRevisions.
  */
 final class Recreation {
@@ -35,7 +35,7 @@ final class Recreation {
         boolean service = !stops && !subject.below("spec", "serviceName").isEmpty();
         Remedy remedy = service
                 ? Remedy.fix(
-                        "keep the Service " + before.serviceName() + " until no list names a pod under it any more")
+                        "keep the Service " + before.serviceName() + " until no member list uses its pod DNS names")
                 : Remedy.steps();
         if (before.losesVolumesWhenDeleted()) {
             remedy.keepVolumes(before);
@@ -49,13 +49,13 @@ final class Recreation {
         boolean restarts = !addedClaims().isEmpty() || service;
         remedy.replace(
                 before.document() + " is deleted without its pods and volumes, and created again: until then, lost pods"
-                        + " are not replaced." + (restarts ? " Then its pods are replaced, one after the other." : ""),
+                        + " are not replaced." + (restarts ? " Then its pods are replaced one at a time." : ""),
                 List.of(Actions.delete(before.document(), "--cascade=orphan")));
         List<String> pods = Kubectl.pods(after);
         pods.retainAll(Kubectl.pods(before));
         if (!addedClaims().isEmpty()) {
-            // The controller stops at the first pod, from the lowest ordinal on, whose volumes differ from the claims
-            // (events FailedUpdate), so neither a rollout nor a pod behind it goes on before. Tried on 1.34.1.
+            // The controller stops at the lowest ordinal whose volumes differ from the templates (FailedUpdate events), which
+            // blocks the rollout and all higher pods until that one is replaced. Tested on 1.34.1.
             Collections.reverse(pods);
             remedy.then(Actions.replace(after, pods));
         } else if (service && subject.below("spec", "template").isEmpty()) {
@@ -67,7 +67,7 @@ final class Recreation {
         return remedy;
     }
 
-    /** Existing claims are never resized by a set, so they have to grow first. */
+    /** A StatefulSet never resizes existing PVCs, so they are expanded first. */
     private void grow(Remedy remedy) {
         Map<String, MapNode> old = claims(before);
         for (Map.Entry<String, MapNode> claim : claims(after).entrySet()) {
@@ -90,7 +90,7 @@ final class Recreation {
         for (Map.Entry<String, MapNode> claim : claims(after).entrySet()) {
             MapNode known = old.get(claim.getKey());
             if (known != null && !storageClass(known).equals(storageClass(claim.getValue()))) {
-                remedy.replace("Existing volumes keep their storage class; only new ones get the other.", List.of());
+                remedy.replace("Existing volumes keep their StorageClass; only new ones get the new class.", List.of());
             }
         }
     }
@@ -101,7 +101,7 @@ final class Recreation {
 
     private void grow(Remedy remedy, String claim, String size) {
         List<Action> commands = new ArrayList<>();
-        // The volumes of members that go are not needed.
+        // Skip the volumes of removed members.
         List<String> staying = Kubectl.pods(before);
         staying.retainAll(Kubectl.pods(after));
         for (String pod : staying) {
@@ -116,7 +116,7 @@ final class Recreation {
         if (!staying.isEmpty()) {
             commands.add(grown(staying.stream().map(pod -> claim + "-" + pod).toList(), size));
         }
-        remedy.before("Let the volumes grow. Their storage class needs allowVolumeExpansion: true.", commands);
+        remedy.before("Expand the PVCs. Their StorageClass needs allowVolumeExpansion: true.", commands);
     }
 
     private Action grown(List<String> claims, String size) {
@@ -138,7 +138,7 @@ final class Recreation {
         words.addAll(Kubectl.pods(before));
         missing.forEach((key, value) -> words.add(key + "=" + value));
         remedy.before(
-                "Give the running pods the labels of the new selector.",
+                "Add the labels of the new selector to the running pods.",
                 List.of(Actions.call(before.document(), words.toArray(String[]::new))));
     }
 

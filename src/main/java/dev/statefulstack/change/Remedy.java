@@ -38,7 +38,7 @@ public final class Remedy {
         this.fix = fix;
     }
 
-    /** Something else than commands, in a sentence; empty for nothing. */
+    /** A fix that is not a step, in a sentence; empty for none. */
     public static Remedy fix(String fix) {
         return new Remedy(fix);
     }
@@ -47,13 +47,13 @@ public final class Remedy {
         return new Remedy("");
     }
 
-    /** Before anything is applied. Without commands, people do what the title says, and go on when it is done. */
+    /** Adds a step before anything is applied. Without commands, it is a manual step. */
     public Remedy before(String title, List<Action> commands) {
         before.add(new Step(title, commands));
         return this;
     }
 
-    /** Immediately before the object is applied, such as a deletion of what cannot change. */
+    /** Adds commands immediately before the object is applied, such as the deletion of an immutable object. */
     public Remedy replace(String note, List<Action> commands) {
         notes.add(note);
         replace.addAll(commands);
@@ -66,15 +66,15 @@ public final class Remedy {
     }
 
     /**
-     * Stops all members before the set is applied: those with the old settings cannot work with those that have the new
-     * ones, so a rolling restart would tear the cluster apart.
+     * Stops all members before the StatefulSet is applied. Members with the old settings cannot work with those that have the
+     * new ones, so a rolling restart would split the cluster.
      */
     public Remedy stopFirst(StatefulSetPair set) {
         Workload old = set.before();
         if (old.losesVolumesWhenScaled()) {
-            keepVolumes(old, "whenScaled", "has no pods");
+            keepVolumes(old, "whenScaled", "is scaled to zero");
         }
-        notes.add("All pods of " + old.document() + " stop before, and start with the new settings.");
+        notes.add("All pods of " + old.document() + " stop first, and then start with the new settings.");
         stop.add(Actions.call(old.document(), "scale", "statefulset/" + old.name(), "--replicas=0").disrupting());
         stop.add(Actions.gone(old, Kubectl.pods(old)));
         return then(Actions.rolled(set.after()));
@@ -98,7 +98,7 @@ public final class Remedy {
         return this;
     }
 
-    /** Applies the clients in a later step than the servers, as far as files or labels tell them apart. */
+    /** Applies the clients in a later step than the servers, as far as files or labels distinguish them. */
     Remedy clientsLast(List<Document> first, List<Document> last) {
         servers.addAll(first);
         clients.addAll(last);
@@ -117,7 +117,7 @@ public final class Remedy {
         return this;
     }
 
-    /** Keeps the volumes of a set that is deleted. */
+    /** Retains the PVCs of a StatefulSet that is deleted. */
     Remedy keepVolumes(Workload set) {
         return keepVolumes(set, "whenDeleted", "is deleted");
     }
@@ -125,11 +125,11 @@ public final class Remedy {
     private Remedy keepVolumes(Workload set, String when, String inWords) {
         String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"" + when + "\":\"Retain\"}}}";
         return before(
-                "Keep the volumes when the set " + inWords + ".",
+                "Keep the volumes when the StatefulSet " + inWords + ".",
                 List.of(Actions.call(set.document(), "patch", "statefulset", set.name(), "-p", patch)));
     }
 
-    /** Deletes the volumes of members that were removed: they would come back with old data. */
+    /** Deletes the PVCs of removed members, which would otherwise rejoin with stale data after a scale-up. */
     public Remedy withoutVolumes(StatefulSetPair set) {
         List<Action> commands = new ArrayList<>();
         for (String pod : set.isClaimDeleted() ? List.<String>of() : set.removedPods()) {
@@ -146,7 +146,7 @@ public final class Remedy {
         // Nothing serves the data of a deleted StatefulSet, and a Secret may hold the only key to it.
         boolean hasData = document.kind().matches("StatefulSet|Secret");
         return after(
-                "Delete what is no longer in the manifests, when nothing needs it.",
+                "Delete the objects that were removed from the manifests, once nothing needs them.",
                 List.of(hasData ? delete.deletingData() : delete));
     }
 
@@ -156,7 +156,7 @@ public final class Remedy {
         return this;
     }
 
-    /** Applies these sets one after the other, each when the pods of the previous one are replaced. */
+    /** Applies these StatefulSets one at a time, each after the previous rollout has finished. */
     public Remedy inTurn(List<Workload> sets) {
         inTurn.addAll(sets);
         return this;
@@ -190,12 +190,12 @@ public final class Remedy {
         return this;
     }
 
-    /** What to do instead, where that is no step; empty for nothing. */
+    /** The fix that is not a step; empty for none. */
     public String fix() {
         return fix;
     }
 
-    /** All that this verdict alone asks for, in order: lines that begin with {@code #} are for people. */
+    /** The steps of this verdict alone, in order. Lines that start with {@code #} are comments. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (!fix.isEmpty()) {
@@ -227,7 +227,7 @@ public final class Remedy {
         return notes;
     }
 
-    /** Commands that come before those of {@link #replace()}: nobody can stop a set that is already deleted. */
+    /** Commands that run before those of {@link #replace()}, because a deleted StatefulSet cannot be scaled down. */
     List<Action> stop() {
         return stop;
     }
@@ -269,7 +269,7 @@ public final class Remedy {
         return inTurn;
     }
 
-    /** Empty where the tool needs nothing of its own. */
+    /** Empty if the tool needs no special fix. */
     String fixWith(Applier.Tool tool) {
         return fixes.getOrDefault(tool, "");
     }
@@ -278,7 +278,7 @@ public final class Remedy {
         return preventedBy;
     }
 
-    /** Whether the change can be applied with these steps, as far as this verdict knows. */
+    /** Whether steps resolve this verdict, so that the change can be applied. */
     public boolean hasSteps() {
         return !before.isEmpty()
                 || !stop.isEmpty()

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The pods of a StatefulSet that a new template replaces: which, in what order, and how long it takes at least. Source:
+ * The pods of a StatefulSet that a new template replaces, their order, and the duration of the rollout. Source:
  * pkg/controller/statefulset/stateful_set_control.go updateStatefulSet.
  *
- * @param pods in the order in which they go
+ * @param pods in the order in which they are replaced
  */
 record Rollout(Workload set, List<String> pods, KubernetesVersion version) {
-    /** The first version that waits for {@code minReadySeconds} between the pods of a set with {@code Parallel}. */
+    /** The first version that waits for {@code minReadySeconds} between pods with {@code podManagementPolicy: Parallel}. */
     private static final KubernetesVersion PARALLEL_WAITS = new KubernetesVersion(34);
 
     private static final int GRACE = 30;
@@ -47,23 +47,14 @@ record Rollout(Workload set, List<String> pods, KubernetesVersion version) {
                 .equals("OnDelete");
     }
 
-    /** Two lines: {@code kafka-2, kafka-1, kafka-0, one at a time ...}, and how long it takes. */
+    /** One line: {@code restart order kafka-2, kafka-1, kafka-0; takes ...}. */
     String text() {
-        return list() + (pods.size() > 1 ? ", one at a time: each must be ready before the next is replaced" : "")
-                + "\n" + least() + ", and up to " + (long) grace() * pods.size() + " s (" + pods.size() + " x "
-                + grace() + " s grace) for stopping";
-    }
-
-    private String least() {
         int between = minReady() + firstProbe();
-        if (between > 0) {
-            return "at least " + (long) between * pods.size() + " s (" + pods.size() + " x " + pause()
-                    + ") and start-up";
-        }
-        return Nodes.integer(set.document().root(), 0, "spec", "minReadySeconds") > 0
-                ? "the rollout takes as long as the pods need to start (below " + PARALLEL_WAITS
-                        + " a Parallel set does not wait for minReadySeconds)"
-                : "the rollout takes as long as the pods need to start";
+        String waits =
+                between == 0 ? "" : (long) between * pods.size() + " s (" + pods.size() + " x " + pause() + ") and ";
+        return "restart order " + list() + "; takes startup time plus " + waits + "up to "
+                + (long) grace() * pods.size() + " s for shutdown (" + pods.size() + " x " + grace()
+                + " s grace period)";
     }
 
     private String list() {
@@ -72,7 +63,7 @@ record Rollout(Workload set, List<String> pods, KubernetesVersion version) {
                 : String.join(", ", pods.subList(0, 3)) + ", ... " + pods.get(pods.size() - 1);
     }
 
-    /** What passes after each pod's containers have started, whatever they do. */
+    /** The fixed delay after each pod's containers have started. */
     private String pause() {
         List<String> parts = new ArrayList<>();
         if (minReady() > 0) {

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives verdicts and steps from changed credentials, for all systems. */
 public final class RotationVerdicts {
-    /** Systems also name it for settings that are not credentials. */
+    /** Systems also use it for settings that are not credentials. */
     public static final Rule TOGETHER = Rule.warning(
             "members-restart-together",
-            "members with the old settings refuse those with the new ones, so a rolling restart would tear them apart",
+            "members with the old settings reject those with the new ones, so a rolling restart would split the cluster",
             "the system's documentation");
 
     private static final Rule BOOTSTRAP = Rule.error(
@@ -33,7 +33,7 @@ public final class RotationVerdicts {
             "docker-library/postgres docker-entrypoint.sh; RabbitMQ and Elastic documentation: passwords of users");
     private static final Rule BY_HAND = Rule.warning(
             "credential-stored-in-server",
-            "the server stores its users itself, so a new value in a Secret does not replace the password that it has",
+            "the server stores its users itself, so a new value in a Secret does not rotate the stored password",
             "the system's documentation");
     private static final Rule CA = Rule.warning(
             "members-ca-changed",

@@ -1,10 +1,11 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;
 
-/** Another number of members. */
+/** A change in a StatefulSet's number of replicas. */
 final class ScaleChange {
     private static final Rule UP = Rule.info(
             "sts-more-members",
@@ -18,13 +19,13 @@ final class ScaleChange {
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go processCondemned");
     private static final Rule VOTERS = Rule.warning(
             "sts-voters-changed",
-            "a list names all members, and it changes with their number: during the rolling restart, some members"
+            "the configuration lists all members, so scaling changes it: during the rolling restart, some members"
                     + " have the old list and some the new one",
             "statefulstack");
     private static final Rule EVEN = Rule.warning(
             "sts-even-voters",
-            "an even number of voters survives no more failures than one voter less, and a network failure can"
-                    + " split it in halves",
+            "an even number of voters tolerates no more failures than one voter fewer, and a network partition can"
+                    + " split it into equal halves",
             "statefulstack");
 
     private ScaleChange() {}
@@ -59,8 +60,8 @@ final class ScaleChange {
                     Effect.AT_RISK,
                     EVEN,
                     difference,
-                    now + " voters survive the loss of " + (now - 1) / 2 + ", as " + (now - 1) + " do",
-                    "take " + (now - 1) + " or " + (now + 1));
+                    now + " voters tolerate " + Counts.of((now - 1) / 2, "failure") + ", the same as " + (now - 1),
+                    "use " + (now - 1) + " or " + (now + 1));
         }
     }
 
@@ -86,11 +87,11 @@ final class ScaleChange {
                             ? " starts"
                             : parallel
                                     ? " start at once"
-                                    : " start one after the other, each when the previous one" + " is ready");
+                                    : " start one at a time, each when the previous one is ready");
         }
         List<String> removed = set.removedPods();
         return shown(removed)
-                + (removed.size() == 1 ? " stops" : parallel ? " stop at once" : " stop, one after the other")
+                + (removed.size() == 1 ? " stops" : parallel ? " stop at once" : " stop one at a time")
                 + (set.isClaimDeleted() ? ", and their volumes are deleted with them" : "; their volumes stay");
     }
 
@@ -98,7 +99,7 @@ final class ScaleChange {
         return pods.size() <= 4 ? String.join(", ", pods) : pods.get(0) + " ... " + pods.get(pods.size() - 1);
     }
 
-    /** For members of whom nothing is known but the manifests. */
+    /** For a system without scaling rules. */
     private static ScaleContract contract(StatefulSetPair set) {
         Workload before = set.before();
         Workload after = set.after();
@@ -106,14 +107,14 @@ final class ScaleChange {
             return new ScaleContract(Effect.IN_PLACE, UP, "", Remedy.steps().then(Actions.rolled(after)));
         }
         Remedy remedy = Remedy.steps()
-                .before("Have the system move data and votes away from " + shown(set.removedPods()) + ".", List.of());
+                .before("Move data and votes off " + shown(set.removedPods()) + ", with the system's own tools.", List.of());
         return new ScaleContract(Effect.AT_RISK, DOWN, majority(before, after), RemovedVolumes.byHand(remedy, set));
     }
 
     private static ScaleContract voters(StatefulSetPair set) {
         String first = set.after().replicas() > set.before().replicas()
-                ? "Tell the system about the new members, one at a time."
-                : "Have the system forget " + shown(set.removedPods()) + ", one at a time.";
+                ? "Add the new members to the cluster's membership, one at a time."
+                : "Remove " + shown(set.removedPods()) + " from the cluster's membership, one at a time.";
         return new ScaleContract(
                 Effect.AT_RISK,
                 VOTERS,
@@ -125,10 +126,10 @@ final class ScaleChange {
 
     private static String majority(Workload before, Workload after) {
         String kept = after.replicas() < before.replicas() && after.replicas() < before.replicas() / 2 + 1
-                ? "; " + after.replicas() + " of " + before.replicas() + " are not a majority, so the cluster stops"
-                        + " immediately"
+                ? "; a quorum of " + before.replicas() + " needs more than " + after.replicas()
+                        + ", so the cluster stops immediately"
                 : "";
-        return "if members vote: " + before.replicas() + " survive the loss of " + (before.replicas() - 1) / 2 + ", "
-                + after.replicas() + " of " + Math.max(0, (after.replicas() - 1) / 2) + kept;
+        return "if members vote: tolerated failures " + (before.replicas() - 1) / 2 + " -> "
+                + Math.max(0, (after.replicas() - 1) / 2) + kept;
     }
 }

@@ -2,10 +2,10 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
 
-/** What another number of members means for a system, and what has to be done around it. */
+/** What scaling means for a system, and which steps it needs. */
 public record ScaleContract(Effect effect, Rule rule, String what, Remedy remedy) {
     /**
-     * For a number that the system cannot have.
+     * For a number of replicas that the system does not support.
      *
      * @param instead in a sentence
      */

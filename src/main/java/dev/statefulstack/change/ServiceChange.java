@@ -23,25 +23,25 @@ final class ServiceChange {
 
     private static final Rule ADDRESS = Rule.fatal(
             "service-cluster-ip-immutable",
-            "a Service is either headless or has an address, and this cannot change after it is created",
+            "a Service is either headless or has a cluster IP, and clusterIP is immutable",
             SOURCE);
     private static final Rule NONE_KEPT = Rule.warning(
             "service-headless-kept",
-            "the server silently keeps the old clusterIP: None",
+            "the API server silently keeps the old clusterIP: None",
             "kubernetes/kubernetes pkg/registry/core/service/storage patchAllocatedValues");
     private static final Rule LOAD_BALANCER_CLASS = Rule.fatal(
             "service-load-balancer-class-immutable",
-            "the class of a load balancer cannot change once it is set",
+            "loadBalancerClass is immutable once it is set",
             SOURCE);
     private static final Rule HEALTH_CHECK = Rule.fatal(
             "service-health-check-port-immutable",
-            "the port for health checks cannot change once the Service has one",
+            "healthCheckNodePort is immutable once it is allocated",
             SOURCE);
     private static final Rule FAMILY =
-            Rule.fatal("service-ip-family-immutable", "the first family of addresses cannot change", SOURCE);
+            Rule.fatal("service-ip-family-immutable", "the primary IP family is immutable", SOURCE);
     private static final Rule SELECTOR = Rule.error(
             "service-selector-misses-pods",
-            "the Service no longer publishes any pod, and the names of its pods stop resolving as soon as DNS"
+            "the Service loses all its endpoints, and the DNS names of its pods stop resolving as soon as DNS"
                     + " caches expire",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go ShouldPodBeInEndpoints");
     private static final Rule NOT_READY = Rule.error(
@@ -55,7 +55,7 @@ final class ServiceChange {
             "coredns/coredns plugin/kubernetes; Kubernetes DNS specification");
     private static final Rule TARGET = Rule.warning(
             "service-target-port-gap",
-            "the name of a port is looked up in each pod, so pods without a port of that name are not reachable"
+            "a named targetPort is resolved in each pod, so pods without a port of that name are unreachable"
                     + " during the rolling restart",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go FindPort");
     private static final Rule PORT_CLOSED = Rule.error(
@@ -63,7 +63,7 @@ final class ServiceChange {
             "clients that still use the port cannot connect",
             "Kubernetes documentation, Virtual IPs and Service Proxies");
 
-    /** What the server chose, and keeps where a later version does not say it. */
+    /** Fields that the API server allocates, and keeps if a later manifest omits them. */
     private static final List<String> ALLOCATED =
             List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort");
 
@@ -89,7 +89,7 @@ final class ServiceChange {
             }
             switch (difference.behind(1)) {
                 case "selector" -> {
-                    // Seen below, as a whole.
+                    // Checked below, as a whole.
                 }
                 case "publishNotReadyAddresses" -> publishing(difference);
                 case "loadBalancerClass" -> loadBalancerClass(difference);
@@ -110,7 +110,7 @@ final class ServiceChange {
         }
     }
 
-    /** Whether it says only what the address or the type has said already. */
+    /** Whether the difference only follows from a change of the cluster IP or the type. */
     private boolean isFollowing(Difference difference) {
         String field = difference.behind(1);
         boolean written =
@@ -177,7 +177,7 @@ final class ServiceChange {
                     "clusterIP: None was removed, but the Service stays headless",
                     again());
         } else if (!now.isEmpty() && !old.equals(now)) {
-            reject(spot, (old.isEmpty() ? "an address" : old) + " -> " + now);
+            reject(spot, (old.isEmpty() ? "an allocated IP" : old) + " -> " + now);
         }
     }
 
@@ -192,9 +192,9 @@ final class ServiceChange {
                             ADDRESS,
                             spot,
                             what,
-                            "keep clusterIP: None, by which the pods of "
+                            "keep clusterIP: None, which gives the pods of "
                                     + set.after().document()
-                                    + " have their names, and add another Service for clients");
+                                    + " their DNS names, and add another Service for clients");
                     return;
                 }
             }
@@ -205,8 +205,8 @@ final class ServiceChange {
     private Remedy again() {
         return Remedy.steps()
                 .replace(
-                        after + " is deleted and created again: its names do not resolve in between, and caches may"
-                                + " remember that for 30 seconds.",
+                        after + " is deleted and created again: its DNS names do not resolve in between, and resolvers may"
+                                + " cache that for 30 seconds.",
                         List.of(Actions.delete(after)));
     }
 
@@ -243,7 +243,7 @@ final class ServiceChange {
                     Effect.NOTHING,
                     CommonRules.KEPT,
                     difference,
-                    difference.values() + "; refused where the Service has the other family");
+                    difference.values() + "; rejected if the Service has the other IP family");
         } else {
             allocated(difference, "");
         }
@@ -286,9 +286,9 @@ final class ServiceChange {
                 old + " -> " + now + ": it selects no running pod of " + String.join(", ", names)
                         + (rolling ? ", and matches none until the pods are replaced" : ""),
                 rolling
-                        ? "apply only the new labels of the pods first, and keep their old ones; when all pods are replaced, apply"
-                                + " the new selector; old labels can go after that"
-                        : "use labels that the pods have: those of their set's selector never change");
+                        ? "first add the new pod labels, and keep the old ones; when all pods are replaced, apply"
+                                + " the new selector; then you can remove the old labels"
+                        : "use labels that the pods have: those in their workload's selector never change");
     }
 
     private void publishing(Difference difference) {
@@ -299,8 +299,8 @@ final class ServiceChange {
                     Effect.AT_RISK,
                     NOT_READY,
                     difference,
-                    "members that are not ready are published no longer",
-                    "keep publishNotReadyAddresses: true on the Service that gives members their names");
+                    "members that are not ready are no longer published in DNS",
+                    "keep publishNotReadyAddresses: true on the Service that gives members their DNS names");
         } else {
             subject.inPlace(difference, "");
         }
@@ -316,9 +316,9 @@ final class ServiceChange {
                     PORT_NAME,
                     difference,
                     difference.values(),
-                    "first change the clients that look up SRV records; until then, let them look up both names");
+                    "first change the clients that use SRV records, so that they look up both names");
         } else if (isHeadless(after)) {
-            allocated(difference, "clients that use addresses connect to the pods' own port in any case");
+            allocated(difference, "clients of a headless Service connect to the pod's port directly");
         } else if (difference.after() == null && isPort(difference)) {
             closed(difference);
         } else {
@@ -326,12 +326,12 @@ final class ServiceChange {
         }
     }
 
-    /** Only a port that another one replaces is surely one that clients use: many charts open all ports of members. */
+    /** Only a port that is replaced by another is certainly used by clients: many charts expose all ports of their pods. */
     private void closed(Difference difference) {
         boolean isReplaced =
                 subject.below("spec", "ports").stream().anyMatch(other -> other.before() == null && isPort(other));
         if (!isReplaced) {
-            subject.inPlace(difference, "clients of this port get no answer");
+            subject.inPlace(difference, "clients of this port can no longer connect");
             return;
         }
         String port = Nodes.text(Objects.requireNonNull(difference.before()), "port");
@@ -343,16 +343,16 @@ final class ServiceChange {
                 Remedy.steps()
                         .before(
                                 "Wait until no client uses port " + port + " of " + after
-                                        + ". Until then, keep it open beside the new one.",
+                                        + ". Until then, keep it open next to the new one.",
                                 List.of()));
     }
 
-    /** Whether a whole port comes or goes, and not one of its fields. */
+    /** Whether a whole port is added or removed, as opposed to one of its fields. */
     private static boolean isPort(Difference difference) {
         return difference.path().get(difference.path().size() - 1).startsWith("[");
     }
 
-    /** A port that is found by name in pods whose name for it changes in the same step. */
+    /** Reports a named targetPort that the pods get only with this change. */
     private void renamedPorts() {
         Map<String, String> selector = Nodes.strings(after.root(), "spec", "selector");
         for (Workload workload : subject.versions().before().selected(before.namespace(), selector)) {

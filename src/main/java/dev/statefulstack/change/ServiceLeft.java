@@ -8,13 +8,12 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /**
- * A Service that is no longer in the manifests. It may still have clients, and leads to pods that go on with other names of
- * ports.
+ * A Service that was removed from the manifests. It may still have clients, and select pods whose ports are renamed.
  */
 record ServiceLeft(Versions versions, Pair pair, ServiceDocument service) {
     private static final Rule PORT_LOST = Rule.error(
             "service-left-without-port",
-            "a Service finds a named port by its name in each pod; clients of the old Service are refused as soon as the"
+            "a Service resolves a named targetPort in each pod, so connections through the old Service are refused as soon as the"
                     + " pods are replaced",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go FindPort; kube-controller-manager 1.35.4,"
                     + " tried");
@@ -32,7 +31,7 @@ record ServiceLeft(Versions versions, Pair pair, ServiceDocument service) {
                             Effect.AT_RISK,
                             PORT_LOST,
                             pair.spot("spec", "ports"),
-                            "the Service stays, and leads to the port '" + target + "', which the new pods of "
+                            "the Service stays, and targets the port '" + target + "', which the new pods of "
                                     + next.document() + " do not have"
                                     + (isOpen ? "" : "; they have no port " + number + " either"),
                             isOpen ? byNumber(i, number) : withoutPort(target));
@@ -46,7 +45,7 @@ record ServiceLeft(Versions versions, Pair pair, ServiceDocument service) {
                 "[{\"op\":\"replace\",\"path\":\"/spec/ports/" + port + "/targetPort\",\"value\":" + number + "}]";
         return Remedy.steps()
                 .before(
-                        "Let Services that stay behind find their ports by number.",
+                        "Switch the Services that are left behind to numeric target ports.",
                         List.of(Actions.call(
                                 service.document(), "patch", "service", service.name(), "--type=json", "-p", patch)));
     }
@@ -56,8 +55,8 @@ record ServiceLeft(Versions versions, Pair pair, ServiceDocument service) {
                 .before(
                         name.contains("metrics")
                                 ? "The metrics of " + service.document()
-                                        + " end with the old pods. Change the dashboards and alerts that need them."
-                                : "Give another address to the clients of Services that lead to a port which no new pod"
+                                        + " stop with the old pods. Update the dashboards and alerts that use them."
+                                : "Point clients to another address if their Service targets a port that no new pod"
                                         + " has (service-left-without-port).",
                         List.of());
     }
@@ -73,7 +72,7 @@ record ServiceLeft(Versions versions, Pair pair, ServiceDocument service) {
         return false;
     }
 
-    /** The number of the port that the pods call by the name; empty where they have none. */
+    /** The number of the named container port; empty if the pods have none. */
     private static String number(Workload workload, String name) {
         for (MapNode container : workload.containers()) {
             MapNode port = name.isEmpty() ? null : Nodes.named(Nodes.maps(container, "ports"), name);

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Sets whose members belong together and roll at once, since each set knows only its own. */
+/** StatefulSets of one cluster that roll at the same time, because their controllers do not coordinate. */
 final class SimultaneousRollouts {
     static final Rule TOGETHER = Rule.warning(
             "sets-roll-together",
-            "each set restarts one pod at a time, but the sets do not wait for each other, so one member of each"
-                    + " set is down at the same time; rolling restarts ignore PodDisruptionBudgets",
+            "each StatefulSet restarts one pod at a time, but they do not wait for each other, so one member of each"
+                    + " is down at the same time; rolling restarts ignore PodDisruptionBudgets",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_pod_control.go DeleteStatefulPod");
 
     private final List<SystemRules> systems;
@@ -35,7 +35,7 @@ final class SimultaneousRollouts {
         new SimultaneousRollouts(systems, verdicts).check(versions, rolling);
     }
 
-    /** Whether Argo CD replaces the pods of one set after the other, since each is in another wave. */
+    /** Whether Argo CD rolls the StatefulSets one at a time, because each is in a different sync wave. */
     private static boolean areInWaves(List<Workload> sets) {
         Set<Integer> waves = new TreeSet<>();
         for (Workload set : sets) {
@@ -67,7 +67,7 @@ final class SimultaneousRollouts {
                     }
                 }
                 sets.sort(Comparator.comparing(set -> Matching.key(set.pair().document())));
-                report(sets, "the budget " + budget.name() + " counts them together");
+                report(sets, "they share the PodDisruptionBudget " + budget.name());
             }
         }
         for (List<StatefulSetPair> sets : byService.values()) {
@@ -96,7 +96,7 @@ final class SimultaneousRollouts {
     }
 
     /**
-     * One set after the other, which each tool does in a way of its own.
+     * Rolls one StatefulSet at a time. Each tool needs a different mechanism for that.
      *
      * <p>Source for Flux: fluxcd/kustomize-controller docs/spec/v1/kustomizations.md; its checkDependencies waits for the
      * same revision where both have one source.
@@ -106,17 +106,16 @@ final class SimultaneousRollouts {
                 .inTurn(sets)
                 .fixWith(
                         Applier.Tool.FLUX,
-                        "give each set a Flux Kustomization of its own, with wait: true, and dependsOn with the one before"
-                                + " it");
+                        "put each StatefulSet in a separate Flux Kustomization with wait: true, and chain them with dependsOn");
         return areInWaves(sets)
                 ? remedy.preventedBy(Applier.Tool.ARGOCD)
                 : remedy.fixWith(
                         Applier.Tool.ARGOCD,
-                        "give each set a sync wave of its own, by " + waves(sets)
-                                + "; then Argo CD changes one after the other");
+                        "give each StatefulSet a separate sync wave with " + waves(sets)
+                                + "; Argo CD then rolls them one at a time");
     }
 
-    /** What gives sets their waves: an option of the stack where it has one. */
+    /** How to set the sync waves: with a stack option if there is one. */
     private String waves(List<Workload> sets) {
         Workload set = sets.get(0);
         for (SystemRules system : systems) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Amount;
 import dev.statefulstack.manifest.Nodes;
@@ -19,20 +20,20 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
 
     private static final Rule IMMUTABLE = Rule.fatal(
             "sts-immutable-field",
-            "the API server refuses the whole update, and with it every other change of the set",
+            "the field is immutable, so the API server rejects the whole update, including all other changes to the StatefulSet",
             SOURCE);
     private static final Rule HISTORY = Rule.fatal(
             "sts-revision-history-limit",
-            "below Kubernetes 1.33 the field cannot change, and the API server refuses the whole update",
+            "the field is immutable before Kubernetes 1.33, so the API server rejects the whole update",
             SOURCE);
     private static final Rule STRATEGY_KEPT = Rule.warning(
             "sts-rolling-update-kept",
-            "the server had filled in the block rollingUpdate; client-side apply leaves it beside the type"
-                    + " OnDelete, and the API server refuses the combination",
+            "the API server has defaulted the block rollingUpdate; client-side apply keeps it next to the type"
+                    + " OnDelete, and the API server rejects the combination",
             "k8s.io/api apps/v1 types.go: updateStrategy has no patch strategy; " + SOURCE);
     private static final Rule FALLS_BACK = Rule.warning(
             "sts-replicas-removed",
-            "a client-side apply that set the field before removes it, and the server fills in 1",
+            "client-side apply removes a field that it set before, and the API server then defaults replicas to 1",
             "kubernetes/kubernetes pkg/apis/apps/v1/defaults.go SetDefaults_StatefulSet");
     private static final Rule ORDINALS = Rule.error(
             "sts-ordinals-moved",
@@ -45,29 +46,29 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go updateClaimOwnerRefForSetAndPod");
     private static final Rule WHEN_DELETED = Rule.warning(
             "sts-claims-deleted-with-set",
-            "deleting the set deletes all its volumes",
+            "deleting the StatefulSet deletes all its PVCs",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go updateClaimOwnerRefForSetAndPod");
     private static final Rule MAX_UNAVAILABLE = Rule.warning(
             "sts-max-unavailable-dropped",
-            "the API server drops the field where the feature is off: up to 1.34, and from 1.35.4 to 1.36",
+            "the API server drops the field while its feature gate is off: up to Kubernetes 1.34, and from 1.35.4 to 1.36",
             "kubernetes/kubernetes pull requests 137904, 137926, 139466");
     private static final Rule MAX_UNAVAILABLE_MAJORITY = Rule.error(
             "sts-max-unavailable-over-majority",
-            "a rolling restart stops so many members at the same time that no majority is left",
+            "a rolling restart stops so many members at the same time that the cluster loses its quorum",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go updateStatefulSet");
     private static final Rule PARTITION = Rule.info(
             "sts-partition-raised",
-            "pods below the partition keep the old template, also when they are created again",
+            "pods below the partition keep the old template, even when they are recreated",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go newVersionedStatefulSetPod");
     private static final Rule ROLLS_HELD = Rule.info(
             "sts-rolls-held-pods",
-            "pods that the partition held back are now replaced",
+            "pods that the partition or OnDelete held back are now replaced, one at a time",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go updateStatefulSet");
 
     private static final Rule OF_HELM = Rule.warning(
             "sts-made-by-helm",
-            "Helm leaves no record that kubectl apply could compare with, so fields that the new manifest leaves out"
-                    + " stay; a probe that asks in another way then has two ways, and the API server refuses it",
+            "Helm writes no last-applied annotation, so kubectl apply keeps the fields that the new manifest omits; a probe"
+                    + " with a different handler then has two, and the API server rejects it",
             "Kubernetes documentation: declarative management of objects; kubectl 1.35.4, tried");
 
     private static final KubernetesVersion HISTORY_MUTABLE = new KubernetesVersion(33);
@@ -75,7 +76,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
     /** In 1.35 the feature was on up to the third patch only, so nothing can rely on it there. */
     private static final KubernetesVersion MAX_UNAVAILABLE_ON = new KubernetesVersion(37);
 
-    /** So many fields are named. */
+    /** The number of fields that a verdict lists. */
     private static final int SHOWN = 3;
 
     void check() {
@@ -96,14 +97,14 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                         "serviceName",
                         "podManagementPolicy",
                         "volumeClaimTemplates" -> {
-                    // Seen below, or by those who look at templates and at numbers of members.
+                    // Checked by immutable(), TemplateChange and ScaleChange.
                 }
                 default ->
                     subject.add(
                             Effect.REJECTED,
                             IMMUTABLE,
                             difference,
-                            difference.values() + ": no field that may change, or none that a StatefulSet has");
+                            difference.values() + ": the field is immutable, or a StatefulSet does not have it");
             }
         }
         if (Nodes.find(after.document().root(), "spec", "replicas") == null
@@ -112,7 +113,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
         }
     }
 
-    /** A set that Helm made, and that somebody else goes on with. */
+    /** Reports the fields that would remain when a StatefulSet is migrated away from Helm. */
     private void ofHelm() {
         List<String> left = new ArrayList<>();
         fieldsLeft().forEach(difference -> left.add(difference.path(1)));
@@ -121,20 +122,20 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     Effect.AT_RISK,
                     OF_HELM,
                     subject.pair().spot("metadata", "labels"),
-                    "Helm made the set, and these fields would stay: "
+                    "Helm created the StatefulSet, and these fields would stay: "
                             + String.join(", ", left.subList(0, Math.min(SHOWN, left.size())))
                             + (left.size() > SHOWN ? " and " + (left.size() - SHOWN) + " more" : ""),
                     forget(new Recreation(before, after, subject).remedy()));
         }
     }
 
-    /** Helm keeps what it knows of a release in Secrets, and deletes all that it made when somebody uninstalls it. */
+    /** Helm stores its release records in Secrets, and {@code helm uninstall} deletes all objects of a release. */
     private Remedy forget(Remedy remedy) {
         String release = Nodes.text(before.document().root(), "metadata", "labels", Labels.INSTANCE);
         return release.isEmpty() || !new StatefulSetPair(subject.pair(), before, after).leavesHelm()
                 ? remedy
                 : remedy.after(
-                        "When you are sure that you do not go back, let Helm forget the release. Do not uninstall it: Helm"
+                        "When you are sure that you will not roll back, delete Helm's release records. Do not run helm uninstall: it"
                                 + " would delete these objects.",
                         List.of(Actions.call(
                                 before.document(), "delete", "secret", "-l", "owner=helm,name=" + release).endingRollback()));
@@ -149,12 +150,12 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
         return left;
     }
 
-    /** Whether the old set is deleted first, so that nothing of it is left. */
+    /** Whether the old StatefulSet is deleted first, so that none of its fields remain. */
     boolean isMadeAnew() {
         return !immutableFields().isEmpty() || !fieldsLeft().isEmpty();
     }
 
-    /** Whether the set has to be made anew, because something in it cannot change. */
+    /** Reports changes to immutable fields, and returns whether there are any. */
     private boolean immutable() {
         List<Difference> rejected = immutableFields();
         if (rejected.isEmpty()) {
@@ -184,7 +185,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     HISTORY,
                     difference,
                     difference.values() + " on Kubernetes " + subject.kubernetes(),
-                    "keep the old value until the cluster is at " + HISTORY_MUTABLE);
+                    "keep the old value until the cluster runs Kubernetes " + HISTORY_MUTABLE);
         }
     }
 
@@ -216,7 +217,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                                 Effect.ROLLS,
                                 ROLLS_HELD,
                                 difference.at(subject.pair()),
-                                difference.values() + "; those that are not at the latest template: " + rollout.text(),
+                                difference.values() + "; for pods with an older template: " + rollout.text(),
                                 Remedy.steps().then(Actions.rolled(after)),
                                 0));
             } else {
@@ -231,10 +232,10 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     Effect.REJECTED,
                     STRATEGY_KEPT,
                     difference,
-                    difference.values() + ": refused by a client-side apply",
-                    "write rollingUpdate: null beside the type, or apply with --server-side");
+                    difference.values() + ": rejected with client-side apply",
+                    "set rollingUpdate: null next to the type, or apply with --server-side");
         } else {
-            subject.inPlace(difference, "pods change only when somebody deletes them");
+            subject.inPlace(difference, "pods are updated only when you delete them");
         }
     }
 
@@ -253,11 +254,11 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                             Effect.ROLLS,
                             ROLLS_HELD,
                             difference.at(subject.pair()),
-                            difference.values() + "; those that are not at the latest template: " + released.text(),
+                            difference.values() + "; for pods with an older template: " + released.text(),
                             Remedy.steps().then(Actions.rolled(after)),
                             pods.size()));
         } else {
-            subject.inPlace(difference, "more pods take the new template");
+            subject.inPlace(difference, "more pods get the new template");
         }
     }
 
@@ -272,7 +273,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     MAX_UNAVAILABLE,
                     difference,
                     difference.values() + " on Kubernetes " + subject.kubernetes() + ": still one pod at a time",
-                    "remove the field; it would take effect after an upgrade of the cluster");
+                    "remove the field; it would take effect after a Kubernetes upgrade");
             return;
         }
         int most = (after.replicas() - 1) / 2;
@@ -284,7 +285,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     Effect.AT_RISK,
                     MAX_UNAVAILABLE_MAJORITY,
                     difference,
-                    difference.values() + ": " + after.replicas() + " members that vote survive the loss of " + most,
+                    difference.values() + ": " + after.replicas() + " voting members tolerate " + Counts.of(most, "failure"),
                     "remove the field, or set it to " + Math.max(1, most) + " at most");
         } else {
             subject.inPlace(difference, "from the next rollout on");
@@ -301,10 +302,10 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     Effect.AT_RISK,
                     scaled ? WHEN_SCALED : WHEN_DELETED,
                     difference,
-                    difference.values() + "; it takes effect immediately, on the existing claims",
-                    "keep Retain, and delete the claims of a member by hand once its data is elsewhere");
+                    difference.values() + "; it takes effect immediately, on the existing PVCs",
+                    "keep Retain, and delete a member's PVCs manually once its data is elsewhere");
         } else {
-            subject.inPlace(difference, "it takes effect immediately, on the existing claims");
+            subject.inPlace(difference, "it takes effect immediately, on the existing PVCs");
         }
     }
 
@@ -314,9 +315,9 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                 Effect.AT_RISK,
                 ORDINALS,
                 difference,
-                difference.values() + ": " + String.join(", ", set.addedPods()) + " are new, "
-                        + String.join(", ", set.removedPods()) + " go; "
-                        + set.keptPods() + " of " + before.replicas() + " members stay",
+                difference.values() + ": adds " + String.join(", ", set.addedPods()) + "; removes "
+                        + String.join(", ", set.removedPods()) + "; keeps "
+                        + set.keptPods() + " of " + Counts.of(before.replicas(), "member"),
                 "raise replicas first, move data and votes to the new members, then raise the first ordinal by one "
                         + "member at a time; change every list that names members too");
     }
@@ -326,7 +327,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                 Effect.AT_RISK,
                 FALLS_BACK,
                 subject.pair().spot("spec", "replicas"),
-                "the field was removed: " + before.replicas() + " members become 1",
+                "the field was removed, so replicas changes from " + before.replicas() + " to 1",
                 "keep the field; to hand it to an autoscaler, first remove it from kubectl's last-applied annotation"
                         + " (kubectl apply edit-last-applied)");
     }

@@ -28,7 +28,7 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
         return before.replicas() - removedPods().size();
     }
 
-    /** Whether Helm made the set, and somebody else goes on with it. */
+    /** Whether Helm created the StatefulSet, and no longer manages it in the new version. */
     boolean leavesHelm() {
         return isOfHelm(before.document()) && !isOfHelm(after.document());
     }
@@ -38,15 +38,15 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
                 .equals("Helm");
     }
 
-    /** Whether the new set was made for the volumes of the old one, with their directories and owner. */
+    /** Whether the new StatefulSet was generated to reuse the old one's volumes, with their directories and owner. */
     boolean isTakenOver() {
         return leavesHelm()
                 && Nodes.find(after.document().root(), "metadata", "annotations", Labels.TAKES_OVER) != null;
     }
 
     /**
-     * Whether the stack that takes over has a label of its own in the selector, to keep the chart's pods out of its set and its
-     * Services: they cannot work beside its members, and stop first.
+     * Whether the adopting stack adds a label to the selector, to keep the chart's pods out of its StatefulSet and Services.
+     * Those pods cannot run alongside the stack's members, so they stop first.
      */
     boolean isTakenOverAfterStop() {
         return isTakenOver()
@@ -60,12 +60,12 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
         return after.losesVolumesWhenScaled();
     }
 
-    /** A variable of a server that the set runs, or where it would stand. */
+    /** The position of a server's environment variable, or where it would be. */
     public Spot variable(String container, String name, ServerBase old, ServerBase now) {
         return pair.partOf(container, "env[" + name + "]", old.placeOf(name), now.placeOf(name));
     }
 
-    /** The image of a server that the set runs. */
+    /** The position of a server's image. */
     public Spot image(String container, ServerBase old, ServerBase now) {
         return pair.partOf(
                 container,

@@ -18,7 +18,7 @@ import java.util.Map;
 final class StuckPods {
     private static final String REVISION = "controller-revision-hash";
 
-    /** Reasons of a waiting container that time does not fix. */
+    /** Reasons of a waiting container that do not resolve by themselves. */
     private static final List<String> FAILURES = List.of(
             "CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "InvalidImageName", "CreateContainerConfigError");
 
@@ -45,7 +45,7 @@ final class StuckPods {
         }
     }
 
-    /** Whether the StatefulSet's pods are worth a look. */
+    /** Whether some of the StatefulSet's pods are not ready. */
     static boolean mayExist(Document stored) {
         return stored.kind().equals("StatefulSet")
                 && Nodes.integer(stored.root(), 0, "status", "readyReplicas")
@@ -58,7 +58,7 @@ final class StuckPods {
             return;
         }
         List<Document> stuck = pods.stream().filter(this::isStuck).toList();
-        // Every version begins with the highest ordinal.
+        // Every Kubernetes version starts with the highest ordinal.
         boolean isNext = stored.isParallel() && getsNewTemplate && stuck.size() == 1 && pods.indexOf(stuck.get(0)) == 0;
         if (stuck.isEmpty() || isNext) {
             return;
@@ -70,7 +70,7 @@ final class StuckPods {
                 Effect.IGNORED,
                 ClusterState.STUCK,
                 pair.spot("spec", "template"),
-                "not ready, and on another revision than the manifests: " + String.join(", ", names),
+                "not ready, and on a different revision than the manifests: " + String.join(", ", names),
                 getsNewTemplate
                         ? Remedy.steps().then(commands)
                         : Remedy.steps()

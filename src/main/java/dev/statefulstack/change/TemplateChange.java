@@ -6,10 +6,13 @@ import java.util.List;
 
 /** A StatefulSet's pod template: any difference replaces pods, one at a time. */
 final class TemplateChange {
+    /** The path of the verdicts about a pod template. */
+    static final String PATH = "spec.template";
     private static final Rule ROLLS = Rule.info(
             "sts-rolls",
-            "any change of the pod template replaces all pods; rolling restarts ignore PodDisruptionBudgets, so do"
-                    + " not drain nodes meanwhile",
+            "any change to the pod template replaces all pods, one at a time: each must be ready before the next is replaced"
+                    + " (with podManagementPolicy: Parallel, minReadySeconds counts only from Kubernetes 1.34 on); rolling"
+                    + " restarts ignore PodDisruptionBudgets, so do not drain nodes meanwhile",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getPatch; kubernetes/kubernetes pkg/controller/history EqualRevision");
     private static final Rule ON_DELETE = Rule.info(
             "sts-on-delete",
@@ -37,7 +40,7 @@ final class TemplateChange {
                     fields(differences),
                     RequiredSecrets.check(set.pair(), rotations)
                             .after(
-                                    "Replace the pods of " + after.document() + " when it suits you.",
+                                    "Replace the pods of " + after.document() + " when you are ready.",
                                     Actions.replace(after, rollout.pods())));
             return;
         }
@@ -53,10 +56,10 @@ final class TemplateChange {
                         rollout.pods().size()));
     }
 
-    /** The place of the first field that differs stands for all of them. */
+    /** The position of the first changed field represents all of them. */
     static Spot spot(ChangedObject subject, List<Difference> differences) {
         Spot first = differences.get(0).at(subject.pair());
-        return new Spot(subject.pair(), "spec.template", first.before(), first.after());
+        return new Spot(subject.pair(), PATH, first.before(), first.after());
     }
 
     /** One line for each field. */

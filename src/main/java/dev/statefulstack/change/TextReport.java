@@ -1,30 +1,65 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.check.Rule;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Verdicts for people: by object, worst first. */
+/** The text report of {@code plan}: the overview, the steps, the details by object, and a last line with the totals. */
 final class TextReport {
     /** Repositories may have hundreds of other files. */
     private static final int MOST_ASIDES = 10;
 
+    private final Set<Rule> explained = new HashSet<>();
+
+    /** The first object that was printed with each list of pod template changes. */
+    private final Map<String, String> templateChanges = new HashMap<>();
+
     private TextReport() {}
 
     static String of(Change change) {
-        StringBuilder out = new StringBuilder(objects(change));
-        String procedure = procedure(change);
-        out.append(procedure).append(procedure.isEmpty() ? "" : "\n");
-        String asides = asides(change);
-        out.append(asides).append(asides.isEmpty() ? "" : "\n");
-        return Printable.text(out.append(change.summary()).append('\n').toString());
+        List<String> sections = new ArrayList<>();
+        if (!change.verdicts().isEmpty()) {
+            sections.add(overview(change));
+        }
+        sections.add(procedure(change));
+        if (!change.verdicts().isEmpty()) {
+            sections.add("Details:\n" + objects(change));
+        }
+        sections.add(asides(change));
+        sections.add(change.summary() + "\n");
+        sections.removeIf(String::isEmpty);
+        return Printable.text(String.join("\n", sections));
     }
 
-    /** What was not compared, first what makes a difference. */
+    private static String overview(Change change) {
+        List<String> lines = new ArrayList<>();
+        List<Verdict> risks = change.of(Effect.FAILING);
+        for (Verdict risk : risks.subList(0, Math.min(Overview.MOST, risks.size()))) {
+            String effect = risk.effect().toString();
+            lines.add(Character.toUpperCase(effect.charAt(0)) + effect.substring(1) + ": "
+                    + risk.spot().object().document() + ": "
+                    + risk.what().lines().findFirst().orElse("") + " [" + risk.id() + "]");
+        }
+        if (risks.size() > Overview.MOST) {
+            lines.add("... and " + (risks.size() - Overview.MOST) + " more in the details");
+        }
+        Overview overview = new Overview(change);
+        lines.addAll(overview.impact());
+        StringBuilder out = new StringBuilder(overview.headline()).append('\n');
+        lines.forEach(line -> out.append("  ").append(Printable.line(line)).append('\n'));
+        return out.toString();
+    }
+
+    /** The files that were not compared, those that changed first. */
     static String asides(Change change) {
         StringBuilder out = new StringBuilder();
         List<Aside.Told> asides = new ArrayList<>(change.asides());
@@ -39,7 +74,7 @@ final class TextReport {
         return out.length() == 0 ? "" : "Not compared:\n" + out;
     }
 
-    /** The part about each object. What is all that can be said of several objects is said once. */
+    /** The verdicts by object, worst first. Objects whose only verdict is the same are listed together. */
     static String objects(Change change) {
         // Verdicts come worst first, so objects do as well.
         Map<String, List<Verdict>> objects = new LinkedHashMap<>();
@@ -47,30 +82,32 @@ final class TextReport {
             objects.computeIfAbsent(verdict.spot().object().document().toString(), object -> new ArrayList<>())
                     .add(verdict);
         }
-        Map<String, List<List<Verdict>>> alike = new LinkedHashMap<>();
+        Map<List<Object>, List<List<Verdict>>> groups = new LinkedHashMap<>();
         objects.forEach((object, verdicts) -> {
             Verdict first = verdicts.get(0);
-            boolean isWhole = verdicts.size() == 1 && first.spot().path().isEmpty();
-            alike.computeIfAbsent(isWhole ? verdict(first, "") : object, key -> new ArrayList<>())
-                    .add(verdicts);
+            List<Object> key = verdicts.size() == 1 && first.spot().path().isEmpty()
+                    ? List.of(label(first), first.rule(), first.what(), first.allowed(), first.remedy().fix())
+                    : List.of(object);
+            groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(verdicts);
         });
+        TextReport report = new TextReport();
         StringBuilder out = new StringBuilder();
-        for (List<List<Verdict>> each : alike.values()) {
-            boolean isOne = each.size() == 1;
-            for (List<Verdict> verdicts : each) {
+        for (List<List<Verdict>> group : groups.values()) {
+            out.append(out.length() == 0 ? "" : "\n");
+            boolean isOne = group.size() == 1;
+            for (List<Verdict> verdicts : group) {
                 Spot spot = verdicts.get(0).spot();
                 out.append(Printable.line(spot.object().title())).append(isOne ? "" : places(spot));
                 out.append('\n');
             }
-            for (Verdict verdict : each.get(0)) {
-                out.append(verdict(verdict, isOne ? places(verdict.spot()) : ""));
+            for (Verdict verdict : group.get(0)) {
+                out.append(report.verdict(verdict, isOne ? places(verdict.spot()) : ""));
             }
-            out.append('\n');
         }
         return out.toString();
     }
 
-    /** Commands of one step are one command for the shell, so that nothing follows one that fails. */
+    /** The commands of a step are joined with {@code &&}, so that none runs after one that fails. */
     static String procedure(Change change) {
         if (change.steps().isEmpty()) {
             return "";
@@ -88,7 +125,7 @@ final class TextReport {
         return out.toString();
     }
 
-    private static String verdict(Verdict verdict, String places) {
+    private String verdict(Verdict verdict, String places) {
         StringBuilder out = new StringBuilder();
         boolean plain = CommonRules.isPlain(verdict.rule());
         out.append("  ").append(label(verdict));
@@ -96,17 +133,31 @@ final class TextReport {
         String path = verdict.spot().path();
         out.append(path.isEmpty() ? "" : "  " + path).append(places);
         out.append('\n');
-        lines(verdict.what(), out);
+        lines(what(verdict), out);
         if (!verdict.allowed().isEmpty()) {
             out.append("    allowed: ").append(verdict.allowed()).append('\n');
         }
-        if (!plain) {
+        if (!plain && explained.add(verdict.rule())) {
             out.append("    why: ").append(verdict.rule().why()).append('\n');
         }
         if (!verdict.remedy().fix().isEmpty()) {
             out.append("    fix: ").append(verdict.remedy().fix()).append('\n');
         }
         return out.toString();
+    }
+
+    /** A rollout lists the changed fields, then a line about its pods. Racks and zones often have the same fields. */
+    private String what(Verdict verdict) {
+        String what = verdict.what();
+        int last = what.lastIndexOf('\n');
+        boolean isRollout =
+                verdict.effect() == Effect.ROLLS && verdict.spot().path().equals(TemplateChange.PATH);
+        if (!isRollout || last == what.indexOf('\n')) {
+            return what;
+        }
+        String first = templateChanges.putIfAbsent(
+                what.substring(0, last), verdict.spot().object().document().toString());
+        return first == null ? what : "the changes listed for " + Printable.line(first) + what.substring(last);
     }
 
     private static void lines(String what, StringBuilder out) {
@@ -122,10 +173,10 @@ final class TextReport {
     }
 
     private static String rolls(int pods) {
-        return pods == 0 ? "rolls" : "rolls " + pods + (pods == 1 ? " pod" : " pods");
+        return pods == 0 ? "rolls" : "rolls " + Counts.of(pods, "pod");
     }
 
-    /** Both places; the file of the second only where it has another name. */
+    /** The source positions in both versions. */
     private static String places(Spot spot) {
         String before = place(spot.before());
         String after = place(spot.after());

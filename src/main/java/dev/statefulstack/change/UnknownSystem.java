@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What nobody here knows of a system that keeps data and has no {@link SystemRules}. Kubernetes carries out such a change
- * without a question; whether data and members survive it, only the system's own documentation says.
+ * Warnings for a system that stores data and has no {@link SystemRules}. Kubernetes applies these changes without checks, and
+ * only the system's documentation says whether its data survives them.
  */
 final class UnknownSystem {
     private static final Rule VERSION = Rule.warning(
             "major-version-unknown",
-            "nothing is known here about this system; many do not start on the data of an older major version, or cannot"
-                    + " go back from it",
+            "statefulstack has no rules for this system; many do not start on the data of an older major version, or cannot"
+                    + " be rolled back",
             "statefulstack");
     private static final Rule JOINING = Rule.warning(
             "new-members-unknown",
-            "nothing is known here about this system; new members start with empty volumes, and Kubernetes neither tells"
-                    + " them of the others nor copies data",
+            "statefulstack has no rules for this system; new members start with empty volumes, and Kubernetes neither joins"
+                    + " them to the cluster nor copies data",
             "statefulstack");
     private static final Rule PEERS = Rule.warning(
             "peers-unknown",
-            "nothing is known here about this system; during the rolling restart, some members have the old list and"
-                    + " some the new one, and some systems read it only when they are founded",
+            "statefulstack has no rules for this system; during the rolling restart, some members have the old peer list and"
+                    + " some the new one, and some systems read it only at bootstrap",
             "statefulstack");
 
     private UnknownSystem() {}
@@ -48,7 +48,7 @@ final class UnknownSystem {
         }
     }
 
-    // ---- whose data
+    // ---- persistent data
 
     static boolean keepsData(Workload set) {
         return set.containers().stream().anyMatch(container -> keepsData(set, container));
@@ -88,8 +88,8 @@ final class UnknownSystem {
                             .before(
                                     "Read the release notes for " + versions
                                             + ": does the new version read the data of the"
-                                            + " old one, or does somebody have to convert it first? May both versions run side"
-                                            + " by side? Is there a way back? Then take a backup.",
+                                            + " old one, or must you convert it first? Can both versions run side"
+                                            + " by side? Can you roll back? Then take a backup.",
                                     List.of()));
         }
     }
@@ -117,8 +117,8 @@ final class UnknownSystem {
                 Remedy.steps()
                         .before(
                                 "Read how new members join " + set.after().name()
-                                        + ": do they find the others by themselves,"
-                                        + " who copies data to them, and may clients reach "
+                                        + ": do they discover the others automatically,"
+                                        + " how do they get their data, and can clients reach "
                                         + (added.size() == 1 ? added.get(0) : "them") + " before that?",
                                 List.of())
                         .then(Actions.rolled(set.after())));
@@ -136,9 +136,9 @@ final class UnknownSystem {
         gone.removeAll(now);
         List<String> fresh = new ArrayList<>(now);
         fresh.removeAll(old);
-        String what = (gone.isEmpty() ? "" : "no list names " + String.join(", ", gone) + " any more")
+        String what = (gone.isEmpty() ? "" : "removed from the peer list: " + String.join(", ", gone))
                 + (gone.isEmpty() || fresh.isEmpty() ? "" : "; ")
-                + (fresh.isEmpty() ? "" : "a list names " + String.join(", ", fresh) + " now");
+                + (fresh.isEmpty() ? "" : "added to the peer list: " + String.join(", ", fresh));
         subject.add(
                 Effect.AT_RISK,
                 PEERS,
@@ -147,8 +147,8 @@ final class UnknownSystem {
                 Remedy.steps()
                         .before(
                                 "Read how " + set.after().name()
-                                        + " changes its members: does it read the list again, and"
-                                        + " does somebody have to tell it first?",
+                                        + " changes its membership: does it read the list again, and"
+                                        + " must you run a command first?",
                                 List.of()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** Earlier versions of ConfigMaps in a cluster. They are exempt from pruning, so they stay until somebody deletes them. */
+/** Earlier versions of ConfigMaps in a cluster. They are exempt from pruning, so they stay until they are deleted manually. */
 final class UnusedConfigMaps {
     private UnusedConfigMaps() {}
 

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * What Kubernetes will do with one difference.
  *
- * @param what the values, and what happens with them; a sentence or several lines
+ * @param what the old and new values, and their consequence; one or several lines
  * @param pods how many are replaced
  */
 public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy remedy, int pods) {
@@ -23,7 +23,7 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
     }
 
     /**
-     * What to do, in order: lines that begin with {@code #} are for people, the others for a shell.
+     * The steps of this verdict, in order. Lines that start with {@code #} are comments; the others are shell commands.
      *
      * @deprecated {@link Change#steps()} has the steps of the whole change in a safe order
      */
@@ -32,7 +32,7 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
         return remedy.lines();
     }
 
-    /** The reason in the annotation that allows it on the new object; empty where there is none. */
+    /** The reason given in the annotation that allows this verdict; empty if there is none. */
     public String allowed() {
         Document document = spot.object().document();
         return rule.canBeSilenced()
@@ -46,12 +46,12 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
         return new Verdict(effect, rule, shown, redactor.message(what), remedy.redact(shell), pods);
     }
 
-    /** The same difference where the API server says that it takes it. */
+    /** The verdict for a predicted rejection that the server-side dry run did not confirm. */
     Verdict taken() {
-        return new Verdict(Effect.IN_PLACE, rule, spot, what + "; the API server takes it", Remedy.steps(), 0);
+        return new Verdict(Effect.IN_PLACE, rule, spot, what + "; the API server accepts it", Remedy.steps(), 0);
     }
 
-    /** Whether the change must not be applied as it is: the API server refuses it, or it costs data or a majority. */
+    /** Whether the change must not be applied as it is: the API server rejects it, or it loses data or the quorum. */
     boolean stops() {
         return Effect.FAILING.contains(effect)
                 && (effect == Effect.REJECTED || severity() == Severity.ERROR)

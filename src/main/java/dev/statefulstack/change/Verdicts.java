@@ -13,7 +13,7 @@ public final class Verdicts {
     }
 
     /**
-     * Adds a verdict that another change of the manifests answers.
+     * Adds a verdict whose fix is a different change to the manifests.
      *
      * @param fix what to change instead, in a sentence
      */

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -16,11 +17,11 @@ import java.util.StringJoiner;
 record WorkloadChange(ChangedObject subject, Document before, Document after, Rotations rotations) {
     private static final Rule SELECTOR = Rule.fatal(
             "workload-selector-immutable",
-            "the selector cannot change, or existing pods would be orphaned",
+            "the selector is immutable, because a change would orphan the existing pods",
             "kubernetes/kubernetes pkg/registry/apps/deployment/strategy.go, daemonset/strategy.go ValidateUpdate");
     private static final Rule JOB = Rule.fatal(
             "job-immutable-field",
-            "the pod template of a Job cannot change",
+            "the pod template of a Job is immutable",
             "kubernetes/kubernetes pkg/apis/batch/validation/validation.go ValidateJobSpecUpdate");
     private static final Rule ROLLS = Rule.info(
             "workload-rolls",
@@ -38,7 +39,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
             "podFailurePolicy",
             "successPolicy");
 
-    /** What decides where the pods of a Job run, and may change while it is suspended. */
+    /** The scheduling fields, which are mutable while a Job is suspended. */
     private static final List<String> SCHEDULING = List.of(
             "metadata.labels",
             "metadata.annotations",
@@ -69,7 +70,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
                         Effect.IN_PLACE,
                         CommonRules.IN_PLACE,
                         difference,
-                        difference.values() + "; from the next run on",
+                        difference.values() + "; takes effect at the next run",
                         RequiredSecrets.check(subject.pair(), rotations));
             } else if (field.equals("template") && !job) {
                 template = true;
@@ -82,7 +83,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
         }
     }
 
-    /** Whether it is one of the fields of a Job that may change after all. */
+    /** Whether the difference is one of the exceptions to a Job's immutability. */
     private boolean mayChange(Difference difference) {
         if (difference.behind(1).equals("completions")) {
             String completions = Nodes.text(after.root(), "spec", "completions");
@@ -98,7 +99,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
                                 && subject.kubernetes().isAtLeast(JOB_RESOURCES)));
     }
 
-    /** The old pods serve until the new ones do, where the two can be told apart. */
+    /** The old pods keep serving until the new ones are ready, if their labels differ. */
     private Remedy selector() {
         Map<String, String> old = Nodes.strings(before.root(), "spec", "selector", "matchLabels");
         if (old.isEmpty() || Workload.selects(old, new Workload(after).podLabels())) {
@@ -126,8 +127,8 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
                 ? "the Deployment is paused: no pod is replaced until paused is false"
                 : switch (strategy) {
                     case "Recreate" -> "all pods stop before the first new one starts";
-                    case "OnDelete" -> "a pod takes the new template when somebody deletes it";
-                    default -> deployment ? deploymentText(pods) : "one node after the other";
+                    case "OnDelete" -> "a pod gets the new template when you delete it";
+                    default -> deployment ? deploymentText(pods) : "rolling update, one node at a time";
                 };
         subject.verdicts()
                 .add(new Verdict(
@@ -149,7 +150,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
         String surge = Nodes.text(after.root(), path);
         path[3] = "maxUnavailable";
         String unavailable = Nodes.text(after.root(), path);
-        return pods + " pods in no order, at most " + (surge.isEmpty() ? "25%" : surge) + " more and "
-                + (unavailable.isEmpty() ? "25%" : unavailable) + " less than that at a time";
+        return "rolling update of " + Counts.of(pods, "pod") + ": maxSurge " + (surge.isEmpty() ? "25%" : surge)
+                + ", maxUnavailable " + (unavailable.isEmpty() ? "25%" : unavailable);
     }
 }

@@ -6,16 +6,18 @@ import dev.statefulstack.manifest.Workload;
 import java.util.List;
 
 /**
- * Pods that are ready, but not yet for {@code minReadySeconds}. From Kubernetes 1.37 on, an update of a set with {@code Parallel} replaces
- * them all at once. Source: pkg/controller/statefulset/stateful_set_control.go updateStatefulSetAfterInvariantEstablished.
+ * Pods that are ready, but not yet for {@code minReadySeconds}. From Kubernetes 1.37 on, an update of a {@code Parallel}
+ * StatefulSet replaces them all at once. Source: pkg/controller/statefulset/stateful_set_control.go
+ * updateStatefulSetAfterInvariantEstablished.
  */
 final class YoungPods {
     private YoungPods() {}
 
     /**
-     * The same rollout, which begins with a wait if the set has such pods. The version of the cluster is seldom known, and to wait harms none.
+     * Adds a wait before the rollout if there are such pods. It does so for every Kubernetes version, because the version is
+     * rarely known and waiting is harmless.
      *
-     * @param stored the set with its status
+     * @param stored the StatefulSet with its status
      */
     static Verdict waitFor(Verdict rollout, Document stored) {
         Workload set = new Workload(stored);
@@ -34,8 +36,8 @@ final class YoungPods {
                 "--timeout=" + (seconds + 600L) + "s");
         Remedy remedy = rollout.remedy()
                 .before(
-                        "Wait until the pods of " + stored + " that are ready have been so for " + seconds + " s.",
-                        // kubectl waits for one exact number, and nobody knows whether the other pods become ready.
+                        "Wait until the ready pods of " + stored + " have been ready for " + seconds + " s.",
+                        // kubectl waits for an exact number, and the other pods may or may not become ready.
                         ready == set.replicas() ? List.of(wait) : List.of());
         String what = rollout.what() + "\nbut wait first: " + unavailable
                 + " pods are not available yet, and Kubernetes 1.37 and newer replaces all of those at once";

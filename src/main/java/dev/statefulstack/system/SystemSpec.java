@@ -39,24 +39,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is true of a system's servers, whoever wrote their manifest. The system's stack, {@code lint}, {@code plan},
- * {@code doctor} and {@code init} all ask this, and no other place knows it.
+ * Describes a system's servers, in generated and third-party manifests alike. It is the single source of this knowledge for
+ * the system's stack, {@code lint}, {@code plan}, {@code doctor} and {@code init}.
  *
  * <p>Every call returns a changed copy.
  */
 public final class SystemSpec implements ServerFacts {
-    /** What people do around a change. */
+    /** The steps that a system needs around a change, such as scaling or an upgrade. */
     @FunctionalInterface
     public interface ByHand {
         /**
-         * Its steps; none where the system needs nothing; or only what to do instead, where it cannot do that.
+         * Returns the steps, which may be none, or only a fix if the system does not support the change.
          *
-         * @return null where no more is known than what is true of all systems
+         * @return null if only the general rules apply
          */
         @Nullable
         Remedy of(StatefulSetPair set);
 
-        /** The steps in sentences, one of them before the apply and one after it. */
+        /** Manual steps as sentences: one before the apply and one after it. */
         static ByHand of(String before, String after) {
             return set -> {
                 Remedy remedy = Remedy.steps();
@@ -78,43 +78,40 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /**
-     * Calls of the system's stack in a new project, such as {@code .memory("8Gi")}.
-     *
-     * @param staging for this environment
-     * @param production likewise
+     * The stack options that {@code init} writes for each environment, such as {@code .memory("8Gi")}.
      */
     public record Beginning(List<String> staging, List<String> production) {}
 
     private static final Rule BY_HAND = Rule.warning(
             "members-by-hand",
-            "Kubernetes only starts and stops pods; what the system needs besides is done by hand",
+            "Kubernetes only starts and stops pods; the system needs additional steps to add or remove members",
             "the system's documentation");
     private static final Rule BY_ITSELF =
-            Rule.info("members-by-itself", "members join and leave by themselves", "the system's documentation");
+            Rule.info("members-by-itself", "members join and leave automatically", "the system's documentation");
 
     private static final Rule IN_STEPS = Rule.error(
             "members-not-at-once",
-            "the system cannot have the new number of members, or not in one step",
+            "the system does not support the new number of members, or cannot reach it in one step",
             "the system's documentation");
 
     private static final Rule UPGRADED = Rule.info(
             "members-upgraded",
-            "the system has rules of its own for the way to a new version and back",
+            "the system needs specific steps for an upgrade or a downgrade",
             "the system's documentation");
 
-    /** Systems with rules of their own name it too. */
+    /** Systems with custom {@link SystemRules} use it too. */
     public static final Rule VERSION_REFUSED = Rule.error(
             "members-version-refused",
             "the new servers do not start on the data of the old ones, or lose some of it",
             "the system's documentation");
 
-    /** The rules of {@code plan} about all systems that are described so. */
+    /** The rules of {@code plan} that all systems without custom {@link SystemRules} share. */
     public static final List<Rule> CHANGE_RULES =
             List.of(BY_HAND, BY_ITSELF, IN_STEPS, Alone.RULE, UPGRADED, VERSION_REFUSED);
 
     private static final ByHand NOTHING = set -> Remedy.steps();
 
-    /** A tag such as {@code 16} stands for the newest version that begins with it. */
+    /** The minor version of a floating tag such as {@code 16}, which means the newest release of that major version. */
     private static final int NEWEST = 999;
 
     private final String name;
@@ -153,10 +150,10 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /**
-     * A system that needs nothing by hand and has no rules yet.
+     * A system without rules or manual steps.
      *
-     * @param name as its objects are labelled
-     * @param images last parts of the names of its images; its name where there are none
+     * @param name the name in its objects' labels
+     * @param images the last path segments of its images; by default, its name
      */
     public static SystemSpec of(String name, String... images) {
         return new SystemSpec(name, images.length == 0 ? List.of(name) : List.of(images));
@@ -197,22 +194,22 @@ public final class SystemSpec implements ServerFacts {
 
     // ---- versions
 
-    /** The versions of its images, one list for each. */
+    /** Sets the known releases, one list for each image. */
     public SystemSpec releases(Releases... ofImages) {
         return with(copy -> copy.releases = List.of(ofImages));
     }
 
-    /** What to do by hand for a newer minor version, besides what the list of versions says. */
+    /** Sets the steps for an upgrade to a newer minor or major version, where the {@link #releases} allow it. */
     public SystemSpec upgrading(ByHand steps) {
         return with(copy -> copy.upgrading = steps);
     }
 
-    /** The same in sentences. */
+    /** Sets the upgrade steps as sentences. */
     public SystemSpec upgrading(String before, String after) {
         return upgrading(ByHand.of(before, after));
     }
 
-    /** The same for an older minor version. */
+    /** Sets the steps for a downgrade to an older minor or major version. */
     public SystemSpec downgrading(ByHand steps) {
         return with(copy -> copy.downgrading = steps);
     }
@@ -220,74 +217,74 @@ public final class SystemSpec implements ServerFacts {
     // ---- members
 
     /**
-     * Says that a server knows of no others until somebody tells it, so that more pods are stores of their own.
+     * Declares that servers run standalone unless clustering is configured, so that each additional pod is a separate data store.
      *
-     * @param joined finds a word that tells it, in the pods' template or in a ConfigMap that they read
-     * @param instead of more pods, in a sentence
+     * @param joined matches a setting that configures clustering, in the pod template or in a ConfigMap that it refers to
+     * @param instead what to do instead of adding pods, in a sentence
      */
     public SystemSpec alone(String joined, String instead) {
         return with(copy -> copy.alone = new Alone(Pattern.compile(joined), instead));
     }
 
-    /** What to do by hand when members are added. */
+    /** Sets the steps for scaling up. */
     public SystemSpec growing(ByHand steps) {
         return with(copy -> copy.growing = steps);
     }
 
     /**
-     * The same in sentences. One with {@code %s} is said of each pod.
+     * Sets the steps for scaling up as sentences. A sentence with {@code %s} is repeated for each pod.
      *
-     * @param before what comes before the apply; empty where nothing does
-     * @param after what comes after it; likewise
+     * @param before the step before the apply; empty for none
+     * @param after the step after the apply; empty for none
      */
     public SystemSpec growing(String before, String after) {
         return growing(ByHand.of(before, after));
     }
 
-    /** What to do by hand when members are removed. */
+    /** Sets the steps for scaling down. */
     public SystemSpec shrinking(ByHand steps) {
         return with(copy -> copy.shrinking = steps);
     }
 
-    /** The same in sentences. */
+    /** Sets the steps for scaling down as sentences. */
     public SystemSpec shrinking(String before, String after) {
         return shrinking(ByHand.of(before, after));
     }
 
-    /** Settings that all members must have in common, such as TLS. For passwords, see {@link #credentials}. */
+    /** Sets the settings that must match on all members, such as TLS. For passwords, see {@link #credentials}. */
     public SystemSpec alike(Function<Server, String> settings) {
         return with(copy -> copy.alike = settings);
     }
 
-    /** The passwords, keys and certificates that a server may have, and how it takes new ones. */
+    /** Sets the passwords, keys and certificates that a server may have, and how to rotate them. */
     public SystemSpec credentials(Credential... all) {
         List<Credential> list = List.of(all);
         return credentials(container -> list);
     }
 
-    /** The same where they depend on the server's container. */
+    /** Sets credentials that depend on the server's container. */
     public SystemSpec credentials(Function<MapNode, List<Credential>> ofContainer) {
         return with(copy -> copy.credentials = ofContainer);
     }
 
     // ---- servers
 
-    /** What to ask a running member about the system; null where it is not known how. */
+    /** Sets the main health check of a running member. The function returns null if there is none. */
     public SystemSpec health(Function<Server, @Nullable Health> question) {
         return with(copy -> copy.health = question);
     }
 
-    /** More questions for a pod, by its StatefulSet and name: alarms, free connections, write errors, whether it has data. */
+    /** Sets further health checks, by StatefulSet and pod name: alarms, free connections, write errors, whether it has data. */
     public SystemSpec questions(BiFunction<Workload, String, List<Health>> ofPod) {
         return with(copy -> copy.questions = ofPod);
     }
 
-    /** Log messages that prove a problem, a full volume, or whether a member has data. They are read without asking servers. */
+    /** Sets the log messages that prove a problem, a full volume, or whether a member has data. They need no {@code --ask-servers}. */
     public SystemSpec logMessages(LogMessage... known) {
         return with(copy -> copy.logMessages = List.of(known));
     }
 
-    /** Says for which StatefulSets each ready member has all data. Without it, only {@link Fact#hasData} proves a copy. */
+    /** Declares in which StatefulSets each ready member has all data. Without it, only {@link Fact#hasData} proves a copy. */
     public SystemSpec replicated(Predicate<Workload> isReplicated) {
         return with(copy -> copy.replicated = isReplicated);
     }
@@ -305,12 +302,12 @@ public final class SystemSpec implements ServerFacts {
         return with(copy -> copy.onceRunning = note);
     }
 
-    /** What a server says before it ends, where the words have one cause. */
+    /** Sets the fatal log messages that have a single known cause. */
     public SystemSpec endings(Ending... known) {
         return with(copy -> copy.endings = List.of(known));
     }
 
-    /** Ports that a server opens without being told, and that manifests seldom declare. */
+    /** Sets the ports that a server opens by default, and that manifests rarely declare. */
     public SystemSpec ports(Integer... numbers) {
         return with(copy -> copy.ports = List.of(numbers));
     }
@@ -328,31 +325,31 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /**
-     * Says where the official images keep data.
+     * Sets the data directory of the official images.
      *
-     * @param settings variables, flags and parts of files that name another directory
+     * @param settings the variables, flags and configuration keys that override it
      */
     public SystemSpec data(String directory, String... settings) {
         return with(copy -> copy.data = new Data(directory, List.of(settings)));
     }
 
-    /** Says that the official images keep data in another directory from this version on. Call {@link #data} first. */
+    /** Sets the data directory of the official images from this version on. Call {@link #data} first. */
     public SystemSpec dataSince(Version version, String directory) {
         Data before = Objects.requireNonNull(data);
         return with(
                 copy -> copy.data = new Data(before.directory(), before.settings(), new Data.Move(version, directory)));
     }
 
-    /** Variables and flags with the name under which a member's data is known to it and to the others. */
+    /** Sets the variables and flags that hold a member's identity, to which its data is bound. */
     public SystemSpec identities(String... settings) {
         return with(copy -> copy.identities = List.of(settings));
     }
 
     /**
-     * What a new project says of its first cluster, besides what is the same for all systems.
+     * Sets the system-specific stack options that {@code init} writes into a new project.
      *
-     * @param staging a call for this environment; empty for none
-     * @param production calls for this one
+     * @param staging an option for the staging environment; empty for none
+     * @param production the options for the production environment
      */
     public SystemSpec beginning(String staging, String... production) {
         return with(copy ->
@@ -361,22 +358,25 @@ public final class SystemSpec implements ServerFacts {
 
     // ---- rules
 
-    /** Rules for a single server. */
+    /** Sets the lint rules that check a single server. */
     public SystemSpec rules(SystemRule... single) {
         return with(copy -> copy.rules = List.of(single));
     }
 
-    /** Rules that see all manifests, for a system that needs more than those for a single server. */
+    /** Sets lint rules that need all manifests. */
     public SystemSpec check(Check own) {
         return with(copy -> copy.ownCheck = own);
     }
 
-    /** What the system makes of another version of its manifests, where the words above do not say it. */
+    /**
+     * Replaces the default rules of {@code plan}. The steps for scaling and upgrades, the settings that must match and the
+     * credentials that are set here then have no effect.
+     */
     public SystemSpec changes(SystemRules own) {
         return with(copy -> copy.ownChanges = own);
     }
 
-    /** Verdicts besides those that the words above give, and the rules that they name. */
+    /** Adds verdicts to the default ones, and declares the rules that they use. */
     public SystemSpec comparing(BiConsumer<Versions, Verdicts> more, List<Rule> named) {
         List<Rule> all = new ArrayList<>(CHANGE_RULES);
         all.addAll(named);
@@ -386,7 +386,7 @@ public final class SystemSpec implements ServerFacts {
         });
     }
 
-    // ---- answers
+    // ---- getters
 
     public String name() {
         return name;
@@ -401,7 +401,7 @@ public final class SystemSpec implements ServerFacts {
         return releases;
     }
 
-    /** The versions of an image, by the last part of its name; null where they are not known. */
+    /** The releases of an image, by its last path segment; null if they are unknown. */
     public @Nullable Releases releases(String image) {
         for (Releases each : releases) {
             if (each.name().equals(image)) {
@@ -411,7 +411,6 @@ public final class SystemSpec implements ServerFacts {
         return null;
     }
 
-    /** The image that its stack has where nobody names one. */
     public String defaultImage() {
         return releases.get(0).defaultImage();
     }
@@ -475,18 +474,18 @@ public final class SystemSpec implements ServerFacts {
         return image != null && images.contains(image.lastSegment());
     }
 
-    /** Whether it is one that reads the settings which the rules are about: Bitnami's has others under the same name. */
+    /** Excludes Bitnami's images, which have the same names but read different settings. */
     private boolean runsOfficial(MapNode container) {
         ImageReference image = Workload.image(container);
         return runs(container) && image != null && !image.isBitnami();
     }
 
-    /** The set's servers of the system, in whatever image. */
+    /** The StatefulSet's servers of this system, in any image. */
     public List<Server> servers(Workload set) {
         return Server.in(List.of(set.document()), this::runs);
     }
 
-    /** For stacks and the lint. */
+    /** For stacks and {@code lint}. */
     public Check check() {
         return new Check() {
             @Override
@@ -536,7 +535,7 @@ public final class SystemSpec implements ServerFacts {
                         return onceRunning.apply(set);
                     }
 
-                    /** Nothing is known of their formats. */
+                    /** The compatibility of data formats is unknown. */
                     @Override
                     public boolean judgesImages() {
                         return false;

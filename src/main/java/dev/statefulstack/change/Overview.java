@@ -1,0 +1,151 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.Workload;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** The opening of the text and Markdown reports: whether a change can be applied, and what it restarts. */
+final class Overview {
+    /** Longer lists hide what matters. The details have every item. */
+    static final int MOST = 10;
+
+    private final Change change;
+    private final List<Step> steps;
+
+    Overview(Change change) {
+        this.change = change;
+        steps = change.steps();
+    }
+
+    /** Whether the change can be applied, and in how many steps. */
+    String headline() {
+        if (!change.isApplicable()) {
+            return change.has(List.of(Effect.REJECTED))
+                    ? "This change cannot be applied as it is."
+                    : "This change is not safe to apply.";
+        }
+        int risks = change.of(Effect.FAILING).size();
+        long allowed = change.verdicts().stream()
+                .filter(verdict -> Effect.FAILING.contains(verdict.effect()))
+                .filter(verdict -> !verdict.allowed().isEmpty())
+                .count();
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                steps.isEmpty()
+                        ? "There is nothing to apply."
+                        : "This change can be applied in " + Counts.of(steps.size(), "step") + ".");
+        if (risks > 0) {
+            sentences.add("Review " + Counts.of(risks, "risk") + " first.");
+        }
+        if (allowed > 0) {
+            sentences.add(Counts.of(allowed, "risk is", "risks are") + " allowed by annotation.");
+        }
+        if (change.isIncomplete()) {
+            sentences.add("The plan is incomplete: some changed files were not compared.");
+        } else if (!steps.isEmpty()
+                && risks + allowed == 0
+                && downtime().isEmpty()
+                && stepsWith(Action.Impact.DELETES_DATA).isEmpty()) {
+            sentences.add("No risks were found.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    /** One line each for downtime, restarts, irreversible steps, leftover objects and drift, as far as the change has them. */
+    List<String> impact() {
+        List<String> lines = new ArrayList<>();
+        // The steps of a change that must not be applied stop and restart nothing.
+        if (change.isApplicable() && !steps.isEmpty()) {
+            Collection<String> rollouts = rollouts();
+            List<String> disruptive = stepsWith(Action.Impact.DISRUPTS);
+            add(lines, "Downtime", downtime());
+            add(lines, "Rolling restarts", rollouts.isEmpty() && disruptive.isEmpty() ? List.of("none") : rollouts);
+            add(lines, "Stops, restarts or reconfigures members", disruptive);
+            add(lines, "Deletes data", stepsWith(Action.Impact.DELETES_DATA));
+            add(lines, "No rollback after", stepsWith(Action.Impact.ENDS_ROLLBACK));
+        }
+        add(lines, "Left behind", objects(Effect.LEFT_BEHIND));
+        add(lines, "Edited in the cluster", objects(Effect.EDITED));
+        return lines;
+    }
+
+    private List<String> stepsWith(Action.Impact impact) {
+        List<String> numbers = new ArrayList<>();
+        for (int i = 0; i < steps.size(); i++) {
+            if (steps.get(i).actions().stream().anyMatch(action -> action.impact() == impact)) {
+                numbers.add("step " + (i + 1));
+            }
+        }
+        return numbers;
+    }
+
+    private static void add(List<String> lines, String label, Collection<String> items) {
+        if (!items.isEmpty()) {
+            lines.add(label + ": "
+                    + String.join(", ", items.stream().limit(MOST).toList())
+                    + (items.size() > MOST ? " and " + (items.size() - MOST) + " more" : ""));
+        }
+    }
+
+    private Set<String> objects(Effect effect) {
+        Set<String> objects = new LinkedHashSet<>();
+        change.of(List.of(effect))
+                .forEach(verdict -> objects.add(verdict.spot().object().document().toString()));
+        return objects;
+    }
+
+    /** The workloads that have no running pod at some point. */
+    private Collection<String> downtime() {
+        Map<String, String> down = new LinkedHashMap<>();
+        for (Verdict verdict : change.verdicts()) {
+            for (Action stop : verdict.remedy().stop()) {
+                Document stopped = Objects.requireNonNull(stop.target());
+                down.put(stopped.toString(), name(stopped) + " (all pods stop)");
+            }
+            Document document = verdict.spot().object().document();
+            String reason = verdict.effect() == Effect.ROLLS && verdict.pods() > 0 ? outage(verdict) : "";
+            if (!reason.isEmpty()) {
+                down.putIfAbsent(document.toString(), name(document) + " (" + reason + ")");
+            }
+        }
+        return down.values();
+    }
+
+    /** Why a rollout leaves a workload without pods; empty if it does not. */
+    private static String outage(Verdict rollout) {
+        Document document = rollout.spot().object().document();
+        if (document.kind().equals("StatefulSet")) {
+            return new Workload(document).replicas() == 1 ? "its only pod restarts" : "";
+        }
+        return Nodes.text(document.root(), "spec", "strategy", "type").equals("Recreate") ? "strategy Recreate" : "";
+    }
+
+    /** The workloads whose controller replaces pods, except those that are stopped first. */
+    private Collection<String> rollouts() {
+        Map<String, String> rollouts = new LinkedHashMap<>();
+        for (Verdict verdict : change.verdicts()) {
+            Document document = verdict.spot().object().document();
+            if (verdict.effect() == Effect.ROLLS) {
+                String pods = verdict.pods() == 0 ? "" : " (" + Counts.of(verdict.pods(), "pod") + ")";
+                rollouts.putIfAbsent(document.toString(), name(document) + pods);
+            }
+        }
+        for (Verdict verdict : change.verdicts()) {
+            verdict.remedy().stop().forEach(stop -> rollouts.remove(String.valueOf(stop.target())));
+        }
+        return rollouts.values();
+    }
+
+    private static String name(Document workload) {
+        return workload.namespace().isEmpty() ? workload.name() : workload.namespace() + "/" + workload.name();
+    }
+}
