@@ -262,7 +262,7 @@ class OtherServersTest {
             mongo:7.0 | 3 | 5 | Run rs.add on the primary, with the address of db-4.
             mongo:7.0 | 5 | 3 | Run rs.remove on the primary, with the address of db-3
             nats:2.14 | 5 | 3 | Run nats server cluster peer-remove db-4
-            hashicorp/consul:1.20.2 | 5 | 4 | Look at consul operator raft list-peers
+            hashicorp/consul:1.20.2 | 5 | 4 | check that consul operator raft list-peers
             hashicorp/vault:1.18.3 | 3 | 5 | Unseal db-3.
             openbao/openbao:2.4.1 | 5 | 3 | raft remove-peer db-4.
             clickhouse/clickhouse-server:25.8 | 3 | 2 | SYSTEM DROP REPLICA for each table of db-2
@@ -270,7 +270,7 @@ class OtherServersTest {
             neo4j:5.26.1 | 3 | 4 | Run ENABLE SERVER with the id of db-3
             neo4j:5.26.1 | 4 | 3 | Run DEALLOCATE DATABASES FROM SERVER with the name of db-3
             couchdb:3.4.2 | 3 | 4 | Add the node of db-3
-            couchdb:3.4.2 | 4 | 3 | Move all shards away from db-3
+            couchdb:3.4.2 | 4 | 3 | Move all shards off db-3
             apache/bookkeeper:4.17.2 | 4 | 3 | decommissionbookie for db-3
             redpandadata/redpanda:v24.2.1 | 4 | 3 | rpk redpanda admin brokers decommission with the id of db-3
             redpandadata/redpanda:v26.2.1 | 4 | 3 | rpk cluster brokers decommission with the id of db-3
@@ -296,7 +296,7 @@ class OtherServersTest {
         "redpandadata/redpanda:v23.3.4, redpandadata/redpanda:v24.2.1, upgrade to 24.1 first",
         "redpandadata/redpanda:v24.2.1, redpandadata/redpanda:v24.1.9, only while a broker still runs 24.1",
         "redpandadata/redpanda:v26.2.1, redpandadata/redpanda:v26.1.4, finalization of the upgrade is deferred",
-        "redpandadata/redpanda:v25.1.1, redpandadata/redpanda:v24.2.9, no rollback over more than one feature release",
+        "redpandadata/redpanda:v25.1.1, redpandadata/redpanda:v24.2.9, does not support a rollback across more than one feature release",
         "hashicorp/consul:1.12.9, hashicorp/consul:1.20.2, upgrade to 1.14 first",
         "hashicorp/consul:1.18.0, hashicorp/consul:2.0.1, upgrade to 1.20 first",
         "hashicorp/vault:1.18.3, hashicorp/vault:1.17.0, keep the version",
@@ -333,7 +333,7 @@ class OtherServersTest {
             nats:2.14 | {"status":"ok"} |
             nats:2.14 | wget: server returned error: HTTP/1.1 503 Service Unavailable | it is not healthy
             hashicorp/consul:1.20.2 | "10.0.0.1:8300" |
-            hashicorp/consul:1.20.2 | "" | it knows no leader
+            hashicorp/consul:1.20.2 | "" | it has no leader
             openbao/openbao:2.4.1 | Initialized true Sealed false |
             openbao/openbao:2.4.1 | Initialized true Sealed true | it is sealed
             openbao/openbao:2.4.1 | Initialized false Sealed true | it is not initialized

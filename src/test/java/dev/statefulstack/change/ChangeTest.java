@@ -121,7 +121,7 @@ class ChangeTest {
         assertThat(change.text() + change.json()).doesNotContain("alice", "bob", "Ym9i", "YWxpY2U");
         String old = read("template-image/old.yaml").replace("name: A\n", "name: DB_PASSWORD\n");
         Change variable = between(old, old.replace("value: \"1\"", "value: hunter2"));
-        assertThat(variable.text() + variable.json()).contains("another value").doesNotContain("hunter2");
+        assertThat(variable.text() + variable.json()).contains("value changed").doesNotContain("hunter2");
     }
 
     /** kubectl restarts neither of them. */
@@ -379,7 +379,7 @@ class ChangeTest {
         assertThat(between(map.formatted("kafka"), map.formatted("k\\u0430fka")).text())
                 .contains("\"kafka\" -> \"k\\u0430fka\"");
         assertThat(between(map.formatted("a\\nb"), map.formatted("a\\nb\\n")).text())
-                .contains("only the ends of lines differ");
+                .contains("only the line endings differ");
         String custom = "{apiVersion: example.com/v1, kind: Port, metadata: {name: a}, spec: {port: %s}}";
         assertThat(between(custom.formatted("9092"), custom.formatted("\"9092\""))
                         .text())
@@ -419,7 +419,7 @@ class ChangeTest {
                 .startsWith("Read the release notes for couch 3.1 -> 4");
         assertThat(only(between(set, set.replace("0...2", "0...1")), "peers-unknown")
                         .what())
-                .isEqualTo("no list names db-2 any more");
+                .isEqualTo("removed from the peer list: db-2");
         assertThat(only(
                                 between(
                                         set,

@@ -128,7 +128,7 @@ class ClusterStateTest {
     @CsvSource({
         "Parallel, 3, 0, kubectl -n production wait statefulset/db '--for=jsonpath={.status.availableReplicas}=3'",
         "Parallel, 3, 1, availableReplicas}=3",
-        "Parallel, 2, 1, 'have been so for 60 s., commands=[]'",
+        "Parallel, 2, 1, 'have been ready for 60 s., commands=[]'",
         "Parallel, 3, 2, Apply the manifests.",
         "Parallel, 1, 1, Apply the manifests.",
         "OrderedReady, 3, 0, Apply the manifests."
@@ -173,7 +173,7 @@ class ClusterStateTest {
         Change change = Changes.between(Snapshot.ofCluster(List.of(STORED.replace("replicas: 5", "replicas: 3"))), now);
         assertThat(change.has(List.of(Effect.REJECTED))).isTrue();
         Document set = now.documents().get(0);
-        assertThat(change.judgedByServer(Map.of(set, "")).text()).contains("-> other; the API server takes it");
+        assertThat(change.judgedByServer(Map.of(set, "")).text()).contains("-> other; the API server accepts it");
         assertThat(change.judgedByServer(Map.of(set, "no")).text()).isEqualTo(change.text());
         assertThat(change.judgedByServer(Map.of()).text())
                 .as("it was not asked")

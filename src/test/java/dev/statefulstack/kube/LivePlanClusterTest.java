@@ -88,9 +88,9 @@ class LivePlanClusterTest {
                 spec: {priorityClassName: none, containers: [{name: client, image: "client:1"}]}
                 """;
         assertThat(plan(YAML + unknown + quota))
-                .contains("the API server says: no matches for kind \"Backup\" in version \"example.com/v1\"")
+                .contains("the API server responds: no matches for kind \"Backup\" in version \"example.com/v1\"")
                 .contains(
-                        "the API server says: pods \"client\" is forbidden: no PriorityClass with name none was found")
+                        "the API server responds: pods \"client\" is forbidden: no PriorityClass with name none was found")
                 .endsWith("2 rejected, 2 created\n");
         assertThat(plan(YAML.replace("serviceName: cassandra-headless", "serviceName: other")))
                 .contains("rejected  sts-immutable-field  spec.serviceName");

@@ -29,10 +29,11 @@ public record Procedure(String plan) {
     /** The commands of all steps, as someone would copy them. */
     public String commands() {
         int begin = plan.indexOf("\nWhat to do:\n");
-        return begin < 0 && !plan.startsWith("What to do:\n")
+        return begin < 0
                 ? ""
-                : plan.substring(Math.max(0, begin))
+                : plan.substring(begin + 1)
                         .lines()
+                        .takeWhile(line -> !line.isEmpty())
                         .filter(line -> line.startsWith(COMMANDS))
                         .map(String::strip)
                         .collect(Collectors.joining("\n"));
