@@ -1,9 +1,8 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.check.Severity;
 import dev.statefulstack.manifest.Document;
-import dev.statefulstack.manifest.Nodes;
-import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -51,13 +50,21 @@ final class Overview {
         }
         if (change.isIncomplete()) {
             sentences.add("The plan is incomplete: some changed files were not compared.");
-        } else if (!steps.isEmpty()
-                && risks + allowed == 0
-                && downtime().isEmpty()
-                && stepsWith(Action.Impact.DELETES_DATA).isEmpty()) {
+        } else if (!steps.isEmpty() && isRoutine()) {
             sentences.add("No risks were found.");
         }
         return String.join(" ", sentences);
+    }
+
+    /** A change without failing verdicts can still need care, such as switching clients to TLS first. */
+    private boolean isRoutine() {
+        return downtime().isEmpty()
+                && stepsWith(Action.Impact.DELETES_DATA).isEmpty()
+                && stepsWith(Action.Impact.ENDS_ROLLBACK).isEmpty()
+                && change.verdicts().stream()
+                        .allMatch(verdict -> verdict.severity() == Severity.INFO
+                                && !Effect.FAILING.contains(verdict.effect())
+                                && verdict.remedy().before().isEmpty());
     }
 
     /** One line each for downtime, restarts, irreversible steps, leftover objects and drift, as far as the change has them. */
@@ -112,21 +119,12 @@ final class Overview {
                 down.put(stopped.toString(), name(stopped) + " (all pods stop)");
             }
             Document document = verdict.spot().object().document();
-            String reason = verdict.effect() == Effect.ROLLS && verdict.pods() > 0 ? outage(verdict) : "";
+            String reason = verdict.remedy().downtime();
             if (!reason.isEmpty()) {
                 down.putIfAbsent(document.toString(), name(document) + " (" + reason + ")");
             }
         }
         return down.values();
-    }
-
-    /** Why a rollout leaves a workload without pods; empty if it does not. */
-    private static String outage(Verdict rollout) {
-        Document document = rollout.spot().object().document();
-        if (document.kind().equals("StatefulSet")) {
-            return new Workload(document).replicas() == 1 ? "its only pod restarts" : "";
-        }
-        return Nodes.text(document.root(), "spec", "strategy", "type").equals("Recreate") ? "strategy Recreate" : "";
     }
 
     /** The workloads whose controller replaces pods, except those that are stopped first. */

@@ -32,6 +32,7 @@ public final class Remedy {
     private final Map<Applier.Tool, String> fixes = new EnumMap<>(Applier.Tool.class);
     private Applier.@Nullable Tool preventedBy;
     private boolean deletesData;
+    private String downtime = "";
     private ShellLine shell = ShellLine.PLAIN;
 
     private Remedy(String fix) {
@@ -150,6 +151,12 @@ public final class Remedy {
                 List.of(hasData ? delete.deletingData() : delete));
     }
 
+    /** Applying the object makes it unavailable, for this reason; empty if it does not. */
+    Remedy withDowntime(String reason) {
+        downtime = reason;
+        return this;
+    }
+
     /** Applying the object deletes data by itself. */
     Remedy deletingData() {
         deletesData = true;
@@ -217,6 +224,10 @@ public final class Remedy {
 
     public List<Step> before() {
         return before;
+    }
+
+    String downtime() {
+        return downtime;
     }
 
     boolean deletesData() {

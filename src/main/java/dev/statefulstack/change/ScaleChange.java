@@ -92,7 +92,7 @@ final class ScaleChange {
         List<String> removed = set.removedPods();
         return shown(removed)
                 + (removed.size() == 1 ? " stops" : parallel ? " stop at once" : " stop one at a time")
-                + (set.isClaimDeleted() ? ", and their volumes are deleted with them" : "; their volumes stay");
+                + (set.isClaimDeleted() ? "; the volumes are deleted too" : "; the volumes stay");
     }
 
     static String shown(List<String> pods) {

@@ -44,6 +44,7 @@ final class TemplateChange {
                                     Actions.replace(after, rollout.pods())));
             return;
         }
+        boolean isDown = !rollout.pods().isEmpty() && subject.versions().isSingleInstance(after);
         subject.verdicts()
                 .add(new Verdict(
                         rollout.pods().isEmpty() ? Effect.IN_PLACE : Effect.ROLLS,
@@ -52,7 +53,9 @@ final class TemplateChange {
                         rollout.pods().isEmpty()
                                 ? fields(differences) + "\nall pods above the partition are new, so none is replaced"
                                 : fields(differences) + "\n" + rollout.text(),
-                        RequiredSecrets.check(set.pair(), rotations).then(Actions.rolled(after)),
+                        RequiredSecrets.check(set.pair(), rotations)
+                                .then(Actions.rolled(after))
+                                .withDowntime(isDown ? "its only pod restarts" : ""),
                         rollout.pods().size()));
     }
 

@@ -45,8 +45,9 @@ final class TextReport {
         List<Verdict> risks = change.of(Effect.FAILING);
         for (Verdict risk : risks.subList(0, Math.min(Overview.MOST, risks.size()))) {
             String effect = risk.effect().toString();
+            String path = risk.spot().path();
             lines.add(Character.toUpperCase(effect.charAt(0)) + effect.substring(1) + ": "
-                    + risk.spot().object().document() + ": "
+                    + risk.spot().object().document() + (path.isEmpty() ? "" : ", " + path) + ": "
                     + risk.what().lines().findFirst().orElse("") + " [" + risk.id() + "]");
         }
         if (risks.size() > Overview.MOST) {

@@ -16,6 +16,7 @@ public final class Versions {
     private final List<Pair> pairs;
     private final Map<String, Pair> byKey = new HashMap<>();
     private final List<StatefulSetPair> sets;
+    private final Map<String, Integer> podsByService = new HashMap<>();
     private final KubernetesVersion kubernetes;
 
     Versions(List<Document> before, List<Document> after, KubernetesVersion kubernetes) {
@@ -35,6 +36,16 @@ public final class Versions {
         }
         found.sort(Comparator.comparing(set -> Matching.key(set.pair().document())));
         sets = List.copyOf(found);
+        sets.forEach(set -> podsByService.merge(service(set.after()), set.after().replicas(), Integer::sum));
+    }
+
+    private static String service(Workload set) {
+        return set.namespace() + "/" + (set.serviceName().isEmpty() ? "/" + set.name() : set.serviceName());
+    }
+
+    /** Whether one of the {@link #sets} has a single pod, and no other rack or zone behind the same headless Service. */
+    boolean isSingleInstance(Workload set) {
+        return set.replicas() == 1 && podsByService.getOrDefault(service(set), 1) == 1;
     }
 
     public Documents before() {

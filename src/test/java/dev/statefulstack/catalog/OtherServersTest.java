@@ -274,7 +274,7 @@ class OtherServersTest {
             apache/bookkeeper:4.17.2 | 4 | 3 | decommissionbookie for db-3
             redpandadata/redpanda:v24.2.1 | 4 | 3 | rpk redpanda admin brokers decommission with the id of db-3
             redpandadata/redpanda:v26.2.1 | 4 | 3 | rpk cluster brokers decommission with the id of db-3
-            emqx/emqx:5.8.4 | 3 | 2 | force-leave with the name of db-2
+            emqx/emqx:5.8.4 | 3 | 2 | force-leave with the node name of db-2
             """)
     void peopleAreToldWhatToDoAroundAnotherNumber(String image, int from, int to, String step) {
         Change change = grow(image, from, to, "args: [--replSet=rs0]");
@@ -328,10 +328,10 @@ class OtherServersTest {
             postgres:16.4 | /var/run/postgresql:5432 - accepting connections |
             postgres:16.4 | /var/run/postgresql:5432 - rejecting connections | /var/run/postgresql:5432 - rejecting connections
             mongo:7.0 | set rs0, primary db-0.db:27017 |
-            mongo:7.0 | set undefined, primary undefined | it stands alone
+            mongo:7.0 | set undefined, primary undefined | it runs standalone
             mongo:7.0 | set rs0, primary undefined | it sees no primary
             nats:2.14 | {"status":"ok"} |
-            nats:2.14 | wget: server returned error: HTTP/1.1 503 Service Unavailable | it is not healthy
+            nats:2.14 | wget: server returned error: HTTP/1.1 503 Service Unavailable | it is unhealthy
             hashicorp/consul:1.20.2 | "10.0.0.1:8300" |
             hashicorp/consul:1.20.2 | "" | it has no leader
             openbao/openbao:2.4.1 | Initialized true Sealed false |

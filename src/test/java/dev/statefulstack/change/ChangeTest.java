@@ -85,10 +85,8 @@ class ChangeTest {
         String old = CASSANDRA.yaml();
         assertThat(only(between(old, CASSANDRA.env("TZ", "UTC").yaml()), "sts-rolls")
                         .what())
-                .endsWith("cassandra-2, cassandra-1, cassandra-0, one at a time: each must be ready before the next"
-                        + " is replaced\nat least 15 s (3 x 5 s minReadySeconds) and start-up, and up to 540 s (3 x 180 s"
-                        + " grace)"
-                        + " for stopping");
+                .endsWith("\nrestart order cassandra-2, cassandra-1, cassandra-0; takes startup time plus 15 s (3 x 5 s"
+                        + " minReadySeconds) and up to 540 s for shutdown (3 x 180 s grace period)");
     }
 
     @Test
@@ -99,9 +97,9 @@ class ChangeTest {
         KubernetesVersion before = new KubernetesVersion(33);
         KubernetesVersion since = new KubernetesVersion(34);
         assertThat(only(Changes.between(old, now, before, before), "sts-rolls").what())
-                .contains("below 1.34 a Parallel set does not wait for minReadySeconds");
+                .contains("takes startup time plus up to").doesNotContain("minReadySeconds");
         assertThat(only(Changes.between(old, now, since, since), "sts-rolls").what())
-                .contains("at least 90 s (3 x 30 s minReadySeconds)");
+                .contains("startup time plus 90 s (3 x 30 s minReadySeconds)");
     }
 
     @Test
@@ -110,7 +108,7 @@ class ChangeTest {
         String now = old.replace("1.4.2", "1.4.3");
         Verdict verdict = only(between(old, now), "sts-rolls");
         assertThat(verdict.pods()).isEqualTo(1);
-        assertThat(verdict.what()).contains("\ndb-2\n");
+        assertThat(verdict.what()).contains("\nrestart order db-2;");
     }
 
     // ---- what is shown

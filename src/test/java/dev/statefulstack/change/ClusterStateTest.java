@@ -105,10 +105,10 @@ class ClusterStateTest {
         String without = MANIFEST.replace(", {name: B, value: \"2\"}", "");
         assertThat(plan(applied(STORED), without).text())
                 .contains("    containers[db].env[B]: removed: {name: B, value: 2}\n")
-                .doesNotContain("env[DEBUG]: gone");
+                .doesNotContain("env[DEBUG]: removed");
         assertThat(plan(STORED, without).text())
                 .as("nobody knows what was applied")
-                .contains("env[B]: gone", "env[DEBUG]: gone");
+                .contains("env[B]: removed", "env[DEBUG]: removed");
         String owned = """
                   managedFields:
                   - manager: kustomize-controller
@@ -120,8 +120,8 @@ class ClusterStateTest {
                 """;
         assertThat(plan(STORED.replace("  generation: 4\n", owned), without).text())
                 .as("a server-side apply removes what it owns")
-                .contains("env[B]: gone")
-                .doesNotContain("env[DEBUG]: gone");
+                .contains("env[B]: removed")
+                .doesNotContain("env[DEBUG]: removed");
     }
 
     @ParameterizedTest

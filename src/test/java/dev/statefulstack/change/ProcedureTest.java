@@ -229,7 +229,7 @@ class ProcedureTest {
     void argoCdTakesRacksInTurnWhereTheyHaveWaves() {
         CassandraStack next = RACKS.memory("4Gi");
         assertThat(between(RACKS.yaml(), next.yaml()).appliedBy(ARGO_CD).text())
-                .contains("sets-roll-together", "fix: give each set a sync wave of its own, by .syncWaves()");
+                .contains("sets-roll-together", "fix: give each StatefulSet a separate sync wave with .syncWaves()");
         // It reads the waves of what it applies.
         Change inWaves = between(RACKS.yaml(), next.syncWaves().yaml());
         assertThat(inWaves.text()).contains("sets-roll-together");
@@ -237,7 +237,7 @@ class ProcedureTest {
         assertThat(inWaves.appliedBy(ARGO_CD).steps())
                 .containsExactly(new Step("Merge the change: Argo CD applies the manifests.", List.of()));
         assertThat(inWaves.appliedBy(new Applier(Applier.Tool.FLUX, false)).text())
-                .contains("fix: give each set a Flux Kustomization of its own, with wait: true, and dependsOn");
+                .contains("fix: put each StatefulSet in a separate Flux Kustomization with wait: true, and chain");
     }
 
     /** It undoes nothing that is asked of servers, and it reads the waves of sets, which kubectl does not. */
@@ -260,7 +260,7 @@ class ProcedureTest {
         String old = Files.readString(row.resolve("old.yaml"));
         String now = Files.readString(row.resolve("new.yaml"));
         assertThat(between(old, now).appliedBy(ARGO_CD).text())
-                .contains("fix: give each set a sync wave of its own, by the annotation argocd.argoproj.io/sync-wave;");
+                .contains("fix: give each StatefulSet a separate sync wave with the annotation argocd.argoproj.io/sync-wave;");
         assertThat(between(old, inWaves(now, 1, 1)).appliedBy(ARGO_CD).has(Effect.FAILING))
                 .isTrue();
         assertThat(between(old, inWaves(now, 1, 2)).appliedBy(ARGO_CD).has(Effect.FAILING))
@@ -284,7 +284,7 @@ class ProcedureTest {
         Change change = between(racks, racks.replace("CASSANDRA_DC\n", "X\n"));
         assertThat(change.steps())
                 .extracting(Step::title)
-                .filteredOn(title -> title.endsWith("It needs a file of its own for this."))
+                .filteredOn(title -> title.endsWith("Move it to a separate file for this."))
                 .hasSize(2);
     }
 
@@ -365,7 +365,7 @@ class ProcedureTest {
                         "kubectl -n production delete role db",
                         "kubectl -n production delete rolebinding db");
         assertThat(change.text())
-                .contains("keep it there: CronJob production/saver needs it", "keep it there: no stack replaces it");
+                .contains("do not delete it: CronJob production/saver needs it", "do not delete it: no stack replaces it");
     }
 
     private static String helm(String version, String kind, String name, String rest) {
@@ -383,7 +383,7 @@ class ProcedureTest {
                 .anyMatch(command -> command.contains("patch service db"));
         Change closed = row("service-left-to-one-pod");
         assertThat(commands(closed)).noneMatch(command -> command.contains("patch"));
-        assertThat(closed.steps().get(0).title()).startsWith("Give another address to the clients of Services");
+        assertThat(closed.steps().get(0).title()).startsWith("Point clients to another address");
 
         Path row = CatalogueTest.FOLDER.resolve("service-left-to-one-pod");
         Change metrics = between(
@@ -393,6 +393,6 @@ class ProcedureTest {
                 Files.readString(row.resolve("new.yaml")));
         assertThat(commands(metrics)).noneMatch(command -> command.contains("patch"));
         assertThat(metrics.steps().get(0).title())
-                .startsWith("The metrics of Service production/db-0-external end with the old pods.");
+                .startsWith("The metrics of Service production/db-0-external stop with the old pods.");
     }
 }

@@ -39,7 +39,7 @@ class ReportTest {
     @Test
     void theOverviewComesFirstThenTheStepsThenTheDetails() {
         assertThat(moreMemory().text())
-                .startsWith("This change can be applied in 3 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1: ")
+                .startsWith("This change can be applied in 3 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1, spec.template: ")
                 .containsSubsequence(
                         " [sets-roll-together]\n",
                         "  Rolling restarts: prod/db-dc1-r1 (2 pods), prod/db-dc1-r2 (2 pods), prod/db-dc1-r3 (2 pods)\n",
@@ -89,6 +89,31 @@ class ReportTest {
     }
 
     @Test
+    void racksWithOnePodEachHaveNoDowntime() {
+        CassandraStack small = RACKS.replicas(3);
+        assertThat(overview(between(small.yaml(), small.memory("12Gi").yaml())))
+                .contains("prod/db-dc1-r1 (1 pod)")
+                .doesNotContain("Downtime");
+    }
+
+    @Test
+    void theStrategyRecreateIsDowntime() {
+        String deployment = """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: app, namespace: prod}
+                spec:
+                  strategy: {type: Recreate}
+                  selector: {matchLabels: {app: app}}
+                  template:
+                    metadata: {labels: {app: app}}
+                    spec: {containers: [{name: app, image: "app:1"}]}
+                """;
+        assertThat(overview(between(deployment, deployment.replace("app:1", "app:2"))))
+                .contains("  Downtime: prod/app (strategy Recreate)");
+    }
+
+    @Test
     void aFullStopIsDowntimeAndNoRollingRestart() {
         var queue = StatefulStack.rabbitmq("mq").namespace("prod").replicas(3).admin("admin", "mq", "password");
         Change change = between(
@@ -111,7 +136,7 @@ class ReportTest {
     @CsvSource(delimiter = '|', textBlock = """
             template-image   | This change can be applied in 1 step. No risks were found.
             set-labels       | Rolling restarts: none
-            claim-size       | Rejected: StatefulSet production/db:
+            claim-size       | Rejected: StatefulSet production/db, spec.volumeClaimTemplates[data]
             kafka-cluster-id | This change is not safe to apply.
             """)
     void theOverviewFitsTheChange(String row, String expected) {

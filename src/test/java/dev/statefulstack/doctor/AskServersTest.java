@@ -275,7 +275,7 @@ class AskServersTest {
                 .contains("cause: pod etcd-0: hostname: the pod's hostname is etcd-0.other.production.svc.cluster.local")
                 .contains("asked: 4 commands in running pods; answers: 1\n")
                 .contains("no answer: pod etcd-0: exec: \"getent\": executable file not found in $PATH")
-                .contains("no answer: pod etcd-0: kubectl did not end within 10 seconds");
+                .contains("no answer: pod etcd-0: kubectl timed out after 10 seconds");
         assertThat(result.exitCode()).isEqualTo(1);
     }
 }
