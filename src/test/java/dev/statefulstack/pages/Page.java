@@ -15,18 +15,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A page of the documentation. Its blocks of code belong together, in their order, as a reader would use them:
+ * A page of the documentation. Its code blocks form one session, in page order:
  *
  * <ul>
- *   <li>with {@code title="pom.xml"} behind the language, a block is that file
- *   <li>{@code sh}: commands, run where the files are; a comment before the block may say {@code ends with 1}, or
- *       {@code run by} what runs them instead
- *   <li>{@code text} behind {@code sh}, with the comment {@code output}: what the commands print
- *   <li>{@code java} without a title: statements, as in a script
- *   <li>{@code yaml} and {@code xml} without a title: a part of a file, of the page or of this repository
+ *   <li>a block with {@code title="pom.xml"} after its language is that file
+ *   <li>{@code sh} blocks run in the files' directory. A preceding comment can give the exit code ({@code ends with 1}), setup
+ *       commands ({@code first ...}), or what runs the block instead ({@code run by ...})
+ *   <li>a block with the comment {@code output} shows what the preceding commands print
+ *   <li>{@code java} blocks without a title are script statements
+ *   <li>{@code yaml} and {@code xml} blocks without a title are excerpts of a file on the page or in this repository
  * </ul>
  *
- * <p>What stands between {@code <!-- made by: NAME -->} and {@code <!-- end -->} is made by {@link MadeParts}.
+ * <p>{@link MadeParts} generates the text between {@code <!-- made by: NAME -->} and {@code <!-- end -->}.
  */
 public record Page(Path file, String text) {
     private static final Pattern BLOCK =

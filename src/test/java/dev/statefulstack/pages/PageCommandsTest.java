@@ -20,10 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Types the commands of each page, in order, in a folder with the page's files, and compares what they print. Java, Maven,
- * Gradle and git are the real ones, with the jar and the plugin of this build; {@code kubectl} and {@code helm} only look at their
- * first words: {@code -Pcluster} runs the real ones. The command {@code statefulstack} is installed, except on pages that do it
- * themselves. To take over what is printed: {@code mvn verify -Dpages=accept}.
+ * Runs each page's commands in order, in a directory with the page's files, and compares their output. Java, Maven, Gradle and git
+ * are real, and use this build's jar and plugin. {@code kubectl} and {@code helm} are stubs that check only the subcommand;
+ * {@code -Pcluster} runs the real ones. The CLI is on the path, except for pages that install it. To accept new output:
+ * {@code mvn verify -Dpages=accept}.
  */
 class PageCommandsTest {
     private static final Path FOLDERS = Path.of("target/pages").toAbsolutePath();
@@ -55,7 +55,7 @@ class PageCommandsTest {
                         + Path.of("target/it-repository").toAbsolutePath() + "' \"$@\"");
         shell.program("kubectl", """
                 cat > /dev/null
-                case " $* " in *" apply "* | *" get "* | *" rollout "* | *" delete "* | *" create "* | *" diff "* | *" exec "*) ;;
+                case " $* " in *" apply "* | *" get "* | *" rollout "* | *" delete "* | *" create "* | *" diff "* | *" exec "* | *" wait "*) ;;
                 *) echo "kubectl $*: no such command" >&2; exit 1 ;; esac""");
         shell.program(
                 "helm", """
