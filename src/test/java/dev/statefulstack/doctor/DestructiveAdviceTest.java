@@ -27,7 +27,7 @@ class DestructiveAdviceTest {
 
     /** Statements that name the copy in their own words, or describe what happens and advise nothing. */
     private static final List<String> HARMLESS = List.of(
-            "keep Retain, and delete the claims of a member by hand once its data is elsewhere",
+            "keep Retain, and delete a member's PVCs manually once its data is elsewhere",
             "If you delete the volumes, delete it too",
             // Only after every member has answered that it is empty.
             "For an empty database, see",
