@@ -119,7 +119,8 @@ final class Javadocs {
     private static String markdown(List<? extends DocTree> body) {
         StringBuilder text = new StringBuilder();
         for (DocTree part : body) {
-            if (part instanceof StartElementTree element && element.getName().contentEquals("p")) {
+            if (part instanceof StartElementTree element
+                    && List.of("p", "pre").contains(element.getName().toString())) {
                 break;
             }
             if (part instanceof LiteralTree literal) {
