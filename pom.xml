@@ -44,6 +44,7 @@
 
     <fabric8.version>8.0.0</fabric8.version>
     <picocli.version>4.7.7</picocli.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <diffutils.version>4.16</diffutils.version>
     <!-- What goals are compiled against; Maven brings its own when it runs them. -->
     <maven.version>3.9.11</maven.version>
@@ -124,6 +125,14 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
       <version>${snakeyaml.version}</version>
+    </dependency>
+    <!-- Encodes the certificates of the command secrets, for which the JDK has no API. Optional: users of the library do not
+         inherit it, while the packed command and the Maven plugin have it. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <optional>true</optional>
     </dependency>
 
     <!-- For Maven's goals. Maven provides these, so they reach no user of the library. -->
@@ -420,10 +429,23 @@
                     <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <!-- The JDK does the cryptography. Without Bouncy Castle's own provider, every command has a smaller jar to open. -->
+                  <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>org/bouncycastle/jcajce/provider/**</exclude>
+                    <exclude>org/bouncycastle/pqc/**</exclude>
+                  </excludes>
+                </filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <!-- Everything inside has the same licence, so its text is there once. -->
+                <!-- Everything inside has the same licence, so its text is there once. Only Bouncy Castle has its own. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.md</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/LICENSE</resource>

@@ -36,6 +36,7 @@ class ArchitectureTest {
             "diagram",
             "change",
             "doctor",
+            "secrets",
             "stack",
             "script",
             "project",
@@ -92,6 +93,18 @@ class ArchitectureTest {
             room("doctor", "doctor", "change", "manifest", "check", "tree", "plan");
 
     @ArchTest
+    static final ArchRule secretsKnowNoSystem = room("secrets", "secrets", "change", "manifest", "check", "tree", "yaml", "plan");
+
+    /** It is an optional dependency, so everything else must work without it. */
+    @ArchTest
+    static final ArchRule onlyTheCaUsesBouncyCastle = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName(ROOT + ".secrets.CertificateAuthority")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.bouncycastle..");
+
+    @ArchTest
     static final ArchRule stackUsesTheWholeLine = room(
             "stack",
             "stack",
@@ -133,6 +146,7 @@ class ArchitectureTest {
             "files",
             "change",
             "doctor",
+            "secrets",
             "manifest",
             "check",
             "plan");
@@ -245,7 +259,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theLineIsDataOnly = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".command..", ROOT + ".script..", ROOT + ".maven..", ROOT + ".files..")
+            .resideOutsideOfPackages(ROOT + ".command..", ROOT + ".script..", ROOT + ".maven..", ROOT + ".files..", ROOT + ".secrets..")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("java.util.Random")

@@ -1,6 +1,11 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.plan.Dns;
+import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -27,6 +32,18 @@ public final class Credential {
         BY_HAND
     }
 
+    /** What {@code statefulstack secrets} generates for it. */
+    public enum Format {
+        /** Nothing: only a person has the value. */
+        MANUAL,
+        /** Random letters and digits. */
+        PASSWORD,
+        /** 16 random bytes in URL-safe Base64. */
+        BASE64_UUID,
+        /** In PEM, from a private CA, if it is in the keys {@code tls.crt}, {@code tls.key} and {@code ca.crt}. */
+        CERTIFICATE
+    }
+
     /** What members need in order to accept each other. */
     enum Agreement {
         NONE,
@@ -44,6 +61,8 @@ public final class Credential {
     private BiPredicate<String, String> compatible = String::equals;
     private boolean ofClients;
     private boolean stopsLast;
+    private Format format = Format.MANUAL;
+    private BiFunction<String, Dns, List<String>> moreNames = (stack, dns) -> List.of();
 
     private Credential(String name, Read read) {
         this.name = name;
@@ -77,6 +96,8 @@ public final class Credential {
         copy.compatible = compatible;
         copy.ofClients = ofClients;
         copy.stopsLast = stopsLast;
+        copy.format = format;
+        copy.moreNames = moreNames;
         change.accept(copy);
         return copy;
     }
@@ -137,6 +158,38 @@ public final class Credential {
     /** The other members need this one for a clean shutdown. */
     public Credential stopsLast() {
         return with(copy -> copy.stopsLast = true);
+    }
+
+    /** Any value of this format will do, so it can be generated. */
+    public Credential generated(Format how) {
+        return with(copy -> copy.format = how);
+    }
+
+    /**
+     * It is a generated certificate that needs more names than those of the Services that select its pods.
+     *
+     * @param names computes them from the name of the stack
+     */
+    public Credential certificateFor(BiFunction<String, Dns, List<String>> names) {
+        return generated(Format.CERTIFICATE).with(copy -> copy.moreNames = names);
+    }
+
+    /** What the systems declare for a container. */
+    static List<Credential> in(Workload workload, MapNode container, List<SystemRules> systems) {
+        List<Credential> all = new ArrayList<>();
+        systems.forEach(system -> all.addAll(system.credentials(workload, container)));
+        // Other Jobs with a server's image are its clients.
+        boolean isBatch = workload.document().kind().endsWith("Job");
+        all.removeIf(credential -> isBatch != (credential.read() == Read.JOB));
+        return all;
+    }
+
+    Format format() {
+        return format;
+    }
+
+    List<String> moreNames(String stack, Dns dns) {
+        return moreNames.apply(stack, dns);
     }
 
     String name() {

@@ -91,12 +91,8 @@ final class Rotations {
         Map<String, Use> uses = new LinkedHashMap<>();
         List<MapNode> containers = new ArrayList<>(workload.containers());
         containers.addAll(workload.initContainers());
-        boolean isBatch = workload.document().kind().endsWith("Job");
         for (MapNode container : containers) {
-            List<Credential> credentials = new ArrayList<>();
-            systems.forEach(system -> credentials.addAll(system.credentials(workload, container)));
-            // Other Jobs with a server's image are its clients.
-            credentials.removeIf(credential -> isBatch != (credential.read() == Credential.Read.JOB));
+            List<Credential> credentials = Credential.in(workload, container, systems);
             if (credentials.isEmpty()) {
                 continue;
             }

@@ -56,6 +56,15 @@ final class SourceOptions {
         return new Project(sources(), err, infos, progress);
     }
 
+    /** A project of one script, whatever the options name. */
+    Project project(Path script, PrintStream err) {
+        if (!Files.isRegularFile(script)) {
+            throw new ParameterException(command.commandLine(), "there is no script " + script);
+        }
+        scripts = script;
+        return project(err, Progress.NONE);
+    }
+
     boolean areGiven() {
         return !classes.isEmpty() || !providers.isEmpty() || scripts != null;
     }

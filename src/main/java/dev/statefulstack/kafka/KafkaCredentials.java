@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.Credential;
+import dev.statefulstack.change.Credential.Format;
 import dev.statefulstack.change.Credential.Read;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 final class KafkaCredentials {
     private static final Credential CLUSTER_ID = Credential.of("cluster id", Read.BOOTSTRAP)
             .variables(KafkaChange.CLUSTER_VARIABLE + "|KAFKA_KRAFT_CLUSTER_ID")
+            .generated(Format.BASE64_UUID)
             .how("keep the cluster id: the volumes store it, and a node with a different id exits");
 
     private static final Pattern SETTING = Pattern.compile("KAFKA_(?:CFG_)?(?:LISTENER_NAME_(\\w+?)_)?"
@@ -48,6 +50,7 @@ final class KafkaCredentials {
         scramUsers(container)
                 .forEach((user, variable) -> all.add(Credential.of("SCRAM password of the user " + user, Read.JOB)
                         .variables(Pattern.quote(variable))
+                    .generated(Format.PASSWORD)
                         .ofClients()));
         if (Kafka.isKnownImage(container)) {
             all.add(CLUSTER_ID);
@@ -89,7 +92,7 @@ final class KafkaCredentials {
             } else if (name.matches("KAFKA_(INTER_BROKER|CONTROLLER)_PASSWORD(_FILE)?")) {
                 // Bitnami's image writes the JAAS configuration from these.
                 String bare = name.replace("_FILE", "");
-                all.add(shared(Credential.of(bare, Read.START).variables(bare).shared()));
+                all.add(shared(Credential.of(bare, Read.START).variables(bare).generated(Format.PASSWORD).shared()));
             } else if (file.find()) {
                 Credential jaas = Credential.of("JAAS file", Read.START).files(file.group(1));
                 all.add(membersUseSasl() ? shared(jaas.shared(KafkaCredentials::keepsLogin)) : jaas);
@@ -109,7 +112,7 @@ final class KafkaCredentials {
             boolean isReference = password.find() && password.group(1).startsWith("$");
             all.add(shared(
                     isReference
-                            ? locate(password.group(1)).apply(own).shared()
+                            ? locate(password.group(1)).apply(own).generated(Format.PASSWORD).shared()
                             : own.variables(variable).shared(KafkaCredentials::keepsLogin)));
         }
         Matcher users = USER.matcher(text);
@@ -117,6 +120,7 @@ final class KafkaCredentials {
             if (!users.group(1).equals(login)) {
                 all.add(locate(users.group(2))
                         .apply(Credential.of("PLAIN password of the user " + users.group(1), Read.START))
+                    .generated(Format.PASSWORD)
                         .ofClients());
             }
         }
@@ -146,6 +150,9 @@ final class KafkaCredentials {
                                 + (listener.isEmpty() ? "" : " of the listener " + listener),
                         isRenewed ? Read.RELOAD : Read.START)
                 .how("the CronJob reloads it within a day");
+        if (!setting.endsWith("LOCATION")) {
+            credential = credential.certificateFor((stack, dns) -> ExternalNames.of(server, stack));
+        }
         credential =
                 value.startsWith("/") ? credential.files(value) : locate(value).apply(credential);
         // The content of a JKS or PKCS#12 truststore is not inspected.

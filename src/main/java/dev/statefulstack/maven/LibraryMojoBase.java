@@ -65,6 +65,11 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return infos ? List.of("--infos") : List.of();
     }
 
+    /** Whether the goal needs Bouncy Castle, which the plugin has and the project does not inherit. */
+    boolean signsCertificates() {
+        return false;
+    }
+
     /** What the goal does. */
     abstract void run(Library library) throws MojoExecutionException, MojoFailureException;
 
@@ -216,6 +221,12 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     /** The project's classes and dependencies, those that only the compiler needs as well. */
     private List<File> classPath() throws MojoExecutionException {
         Set<File> files = new LinkedHashSet<>();
+        // First, because its jars do not work with a part of another version that the project may have.
+        for (Artifact artifact : pluginArtifacts) {
+            if (signsCertificates() && artifact.getGroupId().equals("org.bouncycastle")) {
+                files.add(artifact.getFile());
+            }
+        }
         try {
             for (String element : project.getRuntimeClasspathElements()) {
                 files.add(new File(element));

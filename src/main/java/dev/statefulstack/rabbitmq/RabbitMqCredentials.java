@@ -1,6 +1,7 @@
 package dev.statefulstack.rabbitmq;
 
 import dev.statefulstack.change.Credential;
+import dev.statefulstack.change.Credential.Format;
 import dev.statefulstack.change.Credential.Read;
 import java.util.List;
 
@@ -11,6 +12,7 @@ final class RabbitMqCredentials {
             Credential.of("Erlang cookie", Read.START)
                     .variables("RABBITMQ_ERL(ANG)?_COOKIE")
                     .files(RabbitMq.COOKIE)
+                    .generated(Format.PASSWORD)
                     .shared(),
             // rabbitmq/rabbitmq-server deps/rabbitmq_cli ChangePasswordCommand; RabbitMQ documentation: access control.
             Credential.initialPassword(
@@ -18,7 +20,8 @@ final class RabbitMqCredentials {
                     "The command prompts for the new password.",
                     "sh",
                     "-c",
-                    "rabbitmqctl change_password \"${RABBITMQ_DEFAULT_USER:-guest}\""),
+                    "rabbitmqctl change_password \"${RABBITMQ_DEFAULT_USER:-guest}\"")
+                    .generated(Format.PASSWORD),
             Credential.of("name of the default user", Read.BY_HAND)
                     .variables("RABBITMQ_DEFAULT_USER")
                     .how(
@@ -32,6 +35,7 @@ final class RabbitMqCredentials {
                                     + " change_password, and delete removed users with rabbitmqctl delete_user"),
             Credential.of("certificate", Read.RELOAD)
                     .files(RabbitMqStack.TLS_FOLDER + "/tls.crt", RabbitMqStack.TLS_FOLDER + "/tls.key")
+                    .generated(Format.CERTIFICATE)
                     .how("nodes reload it without a restart"));
 
     private RabbitMqCredentials() {}

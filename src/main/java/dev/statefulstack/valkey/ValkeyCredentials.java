@@ -1,6 +1,7 @@
 package dev.statefulstack.valkey;
 
 import dev.statefulstack.change.Credential;
+import dev.statefulstack.change.Credential.Format;
 import dev.statefulstack.change.Credential.Read;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -41,8 +42,9 @@ final class ValkeyCredentials {
         return List.of(
                 Credential.of("password", Read.START)
                         .variables(variables.toString())
+                    .generated(Format.PASSWORD)
                         .shared(),
-                Credential.of("certificate", read).files(certificate).how(how),
+                Credential.of("certificate", read).files(certificate).how(how).certificateFor(ValkeyStack::certificateNames),
                 Credential.of("CA", read)
                         .files(files(container, "--tls-ca-cert-file", ValkeyFiles.ISSUER))
                         .how(how)

@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.plan.Dns;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -149,10 +150,14 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     }
 
     private static List<String> certificateNames(Settings settings) {
-        String name = settings.name();
+        return certificateNames(settings.name(), settings.dns());
+    }
+
+    /** Includes Sentinels and proxies even if there are none, so that the certificate stays valid when they are added. */
+    static List<String> certificateNames(String name, Dns dns) {
         String sentinel = name + "-sentinel";
         List<String> headless = List.of(Identity.headless(name), Identity.headless(sentinel));
-        List<String> names = settings.dns().certificateNames(headless, name, sentinel, name + "-proxy");
+        List<String> names = dns.certificateNames(headless, name, sentinel, name + "-proxy");
         // Scripts ask the server in their own pod.
         names.addAll(List.of("localhost", "127.0.0.1"));
         return names;

@@ -1,0 +1,65 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.manifest.Workload;
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Secret that pods cannot start without. {@link SecretNeeds} finds them.
+ *
+ * @param namespace empty for that of kubectl's context
+ * @param keys empty where pods read all keys, and no system knows which there are
+ * @param readers the workloads that refer to it
+ * @param provider the kind of the object among the manifests that is the Secret or creates it; empty for none
+ * @param certificate set where servers present {@code tls.crt} and {@code tls.key} of this Secret
+ */
+public record SecretNeed(
+        String namespace,
+        String name,
+        SortedMap<String, Key> keys,
+        List<Workload> readers,
+        String provider,
+        @Nullable ServerCertificate certificate) {
+    public static final String CERTIFICATE = "tls.crt";
+    public static final String PRIVATE_KEY = "tls.key";
+    public static final String CA = "ca.crt";
+    public static final String PULL_CREDENTIALS = ".dockerconfigjson";
+
+    /**
+     * One value.
+     *
+     * @param holds what it is, for a person
+     * @param isBootstrap whether servers store it when they initialize their data, and ignore later changes
+     * @param isShared whether members with different values reject each other
+     * @param servers the StatefulSets of the stacks whose credential it is
+     * @param original the namespace whose Secret of the same name has the value; empty where this is no copy
+     */
+    public record Key(
+            Credential.Format format,
+            String holds,
+            boolean isBootstrap,
+            boolean isShared,
+            List<Workload> servers,
+            String original) {
+        static Key manual(String holds, String original) {
+            return new Key(Credential.Format.MANUAL, holds, false, false, List.of(), original);
+        }
+    }
+
+    /**
+     * What a server's certificate needs.
+     *
+     * @param stack its common name
+     * @param ca the Secret with the CA that signs it, in the same namespace
+     * @param names DNS names and IP addresses
+     * @param reload how running servers get a renewed one; empty where they need a restart
+     */
+    public record ServerCertificate(String stack, String ca, List<String> names, String reload) {}
+
+    /** {@code shop/kafka-tls}. */
+    @Override
+    public String toString() {
+        return namespace.isEmpty() ? name : namespace + "/" + name;
+    }
+}

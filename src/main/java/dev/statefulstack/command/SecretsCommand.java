@@ -1,0 +1,164 @@
+package dev.statefulstack.command;
+
+import dev.statefulstack.catalog.Systems;
+import dev.statefulstack.change.Cluster;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.script.Problem;
+import dev.statefulstack.script.UserCode;
+import dev.statefulstack.secrets.SecretPlan;
+import dev.statefulstack.secrets.SecretStatus;
+import dev.statefulstack.secrets.SecretStatus.State;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code secrets}: the Secrets that manifests need, in a cluster. */
+@Command(
+        name = "secrets",
+        description = {
+            "Lists the Secrets that the manifests need, and creates the missing passwords and certificates.",
+            "Uses your kubectl. Only --renew replaces a value, and only --print shows one."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = Commands.Version.class,
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:nothing is missing, or --print or --renew has done its work",
+            "1:a Secret is missing, refused or due for renewal, or a stack has errors",
+            "2:the command line is wrong, the manifests cannot be read, or kubectl fails"
+        })
+final class SecretsCommand implements Callable<Integer> {
+    private static final String NOTHING_TO_RENEW = "nothing to renew: no certificate comes from a stack's private CA";
+
+    @ParentCommand
+    private @Nullable Commands main;
+
+    @Option(names = "--create", description = "Creates what is missing, and its namespace. Changes no existing value.")
+    private boolean create;
+
+    @Option(
+            names = "--print",
+            description = "Writes the Secrets to standard output instead of the cluster, for SOPS or kubeseal.")
+    private boolean print;
+
+    @Option(names = "--renew", description = "Issues new certificates from the stacks' private CAs.")
+    private boolean renew;
+
+    @Option(names = "--offline", description = "Asks no cluster, and takes all Secrets for missing.")
+    private boolean offline;
+
+    @Option(
+            names = "--ignore-data",
+            paramLabel = "SECRET",
+            description = "Generates this Secret even if PVCs or running pods depend on a lost one. Repeatable.")
+    private final List<String> ignoredData = new ArrayList<>();
+
+    @Mixin
+    private final ClusterInput input = new ClusterInput();
+
+    @Override
+    public Integer call() {
+        return UserCode.run(Objects.requireNonNull(main).err, ProjectCommand.ENDED, this::exitCode);
+    }
+
+    private Integer exitCode() {
+        Commands commands = Objects.requireNonNull(main);
+        try {
+            checkOptions();
+            SecretPlan plan = plan(input.manifests(commands.err).documents(), commands);
+            if (plan.statuses().isEmpty()) {
+                report(commands).println("the manifests need no Secret");
+                return 0;
+            }
+            if (renew) {
+                return renew(plan, commands);
+            }
+            return create || print ? create(plan, commands) : list(plan, commands.out);
+        } catch (UnusableInputException e) {
+            commands.failure.println(Printable.text("secrets: " + e.getMessage()));
+            return 2;
+        } catch (Problem e) {
+            commands.failure.println(Printable.text(String.valueOf(e.getMessage())));
+            return e.exitCode();
+        } catch (IOException e) {
+            commands.failure.println(Printable.text("secrets: a file cannot be read: " + e));
+            return 2;
+        }
+    }
+
+    private void checkOptions() {
+        if (create && (print || renew)) {
+            throw new UnusableInputException(
+                    "--create does not go with --print or --renew\n  fix: run one after the other");
+        }
+        if (offline && (create || renew || input.hasContext())) {
+            throw new UnusableInputException(
+                    "--create, --renew and --context need a cluster\n  fix: leave out --offline, or use --print");
+        }
+    }
+
+    /** With {@code --print}, standard output has nothing but YAML. */
+    private PrintStream report(Commands commands) {
+        return print ? commands.err : commands.out;
+    }
+
+    private SecretPlan plan(List<Document> documents, Commands commands) {
+        if (offline) {
+            return SecretPlan.offline(documents, Systems.changes());
+        }
+        Cluster cluster = input.cluster(commands.err);
+        if (!cluster.context().isEmpty()) {
+            report(commands).println(Printable.line("context: " + cluster.context()));
+        }
+        return SecretPlan.of(documents, Systems.changes(), cluster, ignoredData);
+    }
+
+    private static int list(SecretPlan plan, PrintStream out) {
+        plan.statuses().forEach(out::println);
+        if (!plan.in(State.MISSING).isEmpty() && plan.in(State.REFUSED).isEmpty()) {
+            out.println("To generate what is missing, add --create, or --print for SOPS and Sealed Secrets.");
+        }
+        return plan.in(State.MISSING, State.RENEW, State.MANUAL, State.REFUSED).isEmpty() ? 0 : 1;
+    }
+
+    private int create(SecretPlan plan, Commands commands) {
+        PrintStream report = report(commands);
+        List<SecretStatus> refused = plan.in(State.REFUSED);
+        if (!refused.isEmpty()) {
+            refused.forEach(report::println);
+            commands.failure.println("secrets: nothing was generated, because a Secret is refused");
+            return 1;
+        }
+        if (print) {
+            commands.out.print(plan.print(report::println));
+        } else {
+            plan.create(report::println);
+        }
+        plan.in(State.RENEW, State.MANUAL).forEach(report::println);
+        if (plan.in(State.MISSING, State.MANUAL).isEmpty()) {
+            report.println("no Secret is missing");
+        }
+        // A pipeline must not drop values that were printed.
+        return print || plan.in(State.MANUAL).isEmpty() ? 0 : 1;
+    }
+
+    private int renew(SecretPlan plan, Commands commands) {
+        PrintStream report = report(commands);
+        String yaml = print ? plan.printRenewed(report::println) : "";
+        commands.out.print(yaml);
+        if (print ? yaml.isEmpty() : !plan.renew(report::println)) {
+            report.println(NOTHING_TO_RENEW);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,42 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.plan.Env;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The hosts that brokers advertise outside of Kubernetes, as their certificate needs them. */
+final class ExternalNames {
+    private static final String OWN_NAME = "$(" + Env.OWN_NAME + ")";
+
+    private ExternalNames() {}
+
+    /** Reads from a manifest what {@link External#certificateNames} computes from options. */
+    static List<String> of(Server server, String stack) {
+        Set<String> names = new LinkedHashSet<>();
+        for (ListenerAddress listener : server.advertised()) {
+            String host = listener.host();
+            int dot = host.indexOf('.');
+            if (("." + host + ".").contains(".svc.") || listener.isNoAddress()) {
+                continue;
+            }
+            if (dot > 0 && host.contains("$") && host.lastIndexOf('$') < dot) {
+                names.add("*" + host.substring(dot));
+                continue;
+            }
+            names.add(fill(host, External.ALL, External.all(stack).name()));
+            for (int i = 0; i < server.replicas(); i++) {
+                int ordinal = server.set().firstOrdinal() + i;
+                names.add(fill(host, Integer.toString(ordinal), server.set().name() + "-" + ordinal));
+            }
+        }
+        List<String> known = new ArrayList<>();
+        names.stream().filter(name -> !name.contains("$")).forEach(name -> known.add(name.replaceAll("[\\[\\]]", "")));
+        return known;
+    }
+
+    private static String fill(String host, String id, String pod) {
+        return host.replace(External.OWN_ID, id).replace(OWN_NAME, pod);
+    }
+}

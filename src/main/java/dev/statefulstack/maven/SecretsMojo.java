@@ -1,0 +1,73 @@
+package dev.statefulstack.maven;
+
+import java.util.List;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the Secrets that the project's stacks need in a cluster, and creates the missing passwords and certificates. */
+@Mojo(name = "secrets", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
+@SuppressWarnings("NullAway.Init") // Maven sets the parameters
+public final class SecretsMojo extends StacksMojoBase {
+    /** Creates what is missing, and its namespace. Changes no existing value. */
+    @Parameter(property = "statefulstack.secrets.create", defaultValue = "false")
+    private boolean create;
+
+    /** Writes the Secrets to standard output instead of the cluster, for SOPS or kubeseal. Use it with mvn -q. */
+    @Parameter(property = "statefulstack.secrets.print", defaultValue = "false")
+    private boolean print;
+
+    /** Issues new certificates from the stacks' private CAs. */
+    @Parameter(property = "statefulstack.secrets.renew", defaultValue = "false")
+    private boolean renew;
+
+    /** Asks no cluster, and takes all Secrets for missing. */
+    @Parameter(property = "statefulstack.secrets.offline", defaultValue = "false")
+    private boolean offline;
+
+    /** Secrets to generate even if PVCs or running pods depend on a lost one. */
+    @Parameter(property = "statefulstack.secrets.ignoreData")
+    private List<@Nullable String> ignoreData;
+
+    /** The kubectl context. Default: the current one. */
+    @Parameter(property = "statefulstack.context")
+    private @Nullable String context;
+
+    /** The environment that the cluster runs. Required if there are several. */
+    @Parameter(property = "statefulstack.environment")
+    private @Nullable String environment;
+
+    @Override
+    boolean signsCertificates() {
+        return true;
+    }
+
+    @Override
+    String parameter(String option) {
+        return option.equals("environment") ? option : super.parameter(option);
+    }
+
+    @Override
+    void run(Library library) throws MojoExecutionException, MojoFailureException {
+        List<String> command = command("secrets");
+        command.addAll(List.of("--create=" + create, "--print=" + print, "--renew=" + renew, "--offline=" + offline));
+        if (context != null) {
+            command.add("--context=" + context);
+        }
+        if (environment != null) {
+            command.add("--environment=" + environment);
+        }
+        for (String secret : items("ignoreData", ignoreData, "shop/db")) {
+            command.add("--ignore-data=" + secret);
+        }
+        if (print) {
+            // Past Maven's log, which CI systems keep.
+            Documents.write(run(library, command), null, mavenVersion());
+        } else {
+            report(library.run(command), null);
+        }
+    }
+}
