@@ -4,9 +4,9 @@ import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Role;
 import java.util.List;
 
-/** The ways in which Bitnami's charts run PostgreSQL. Source: bitnami/charts, postgresql 17.1 and postgresql-ha 16.3. */
+/** The architectures of Bitnami's PostgreSQL charts. Source: bitnami/charts, postgresql 17.1 and postgresql-ha 16.3. */
 enum BitnamiChart {
-    /** It has no password for replication. */
+    /** Has no replication password. */
     STANDALONE("postgres-password", "postgres-password"),
     REPLICATION("postgres-password", "replication-password"),
     HA("password", "repmgr-password");
@@ -22,7 +22,7 @@ enum BitnamiChart {
         this.replicationKey = replicationKey;
     }
 
-    /** What each calls the StatefulSet with the primary. */
+    /** The name of the primary's StatefulSet in each architecture. */
     static List<String> names(BitnamiRelease release) {
         String name = release.fullName("postgresql");
         return List.of(name, name + PRIMARY, release.fullName("postgresql-ha") + SERVERS);
@@ -39,7 +39,7 @@ enum BitnamiChart {
         return this == REPLICATION ? set.substring(0, set.length() - PRIMARY.length()) : set;
     }
 
-    /** An apply adds to the selectors of the chart's Services and takes nothing away, so all pods need these labels. */
+    /** An apply merges into the selectors of the chart's Services and removes no key, so all pods need these labels. */
     Role role() {
         return this == HA ? Role.component("postgresql").with("role", "data") : Role.component("primary");
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for mistakes in the lines of {@code .hba}. */
+/** Checks the lines of {@code .hba}. */
 final class HbaChecks extends ChecksBase {
     static final Rule LOCKED_OUT = Rule.warning(
             "postgres-tools-locked-out",
@@ -24,7 +24,7 @@ final class HbaChecks extends ChecksBase {
 
     static final Rule NEVER_MATCHES = Rule.warning(
             "postgres-hba-never-matches",
-            "the server starts, but the line lets nobody in and keeps nobody out",
+            "the server starts, but the line never matches a connection",
             "PostgreSQL: the pg_hba.conf file");
 
     static final Rule FILE_MISSING = Rule.warning(
@@ -34,20 +34,20 @@ final class HbaChecks extends ChecksBase {
 
     static final Rule NO_CA = Rule.warning(
             "postgres-client-ca-missing",
-            "every login that matches the line fails",
+            "authentication fails for every connection that matches the line",
             "PostgreSQL: secure TCP/IP connections with SSL");
 
-    private static final String EXAMPLE = "write one such as \"host shop shop 10.0.0.0/8 scram-sha-256\"";
+    private static final String EXAMPLE = "write a line such as \"host shop shop 10.0.0.0/8 scram-sha-256\"";
 
     private static final HbaMistake MALFORMED =
             new HbaMistake("it is not one line with host, database, user, address and method", EXAMPLE);
 
     private final boolean hasTls;
 
-    /** That of the server; as new as can be where it is not known. */
+    /** The server's major version; treated as the newest if unknown. */
     private final int major;
 
-    /** The databases for which an earlier line lets the superuser in. */
+    /** The databases for which an earlier line allows the superuser. */
     private final Set<String> open = new HashSet<>();
 
     HbaChecks(Settings settings, Report report) {
@@ -67,7 +67,7 @@ final class HbaChecks extends ChecksBase {
         }
     }
 
-    /** Returns what keeps the server from loading the line, and adds the findings about a line that it loads. */
+    /** Returns the mistake that prevents the server from loading the line. For a line that loads, reports any findings. */
     private @Nullable HbaMistake check(Setting<String> line) {
         List<List<Token>> fields = HbaLine.fields(line.get());
         if (fields == null || fields.isEmpty() || fields.get(0).size() > 1) {
@@ -76,7 +76,7 @@ final class HbaChecks extends ChecksBase {
         String type = fields.get(0).get(0).text();
         if (type.equals("local")) {
             return new HbaMistake(
-                    "an earlier line lets in all connections from inside the pod, which Patroni needs", "leave it out");
+                    "an earlier line already trusts all local connections, which Patroni needs", "remove it");
         }
         if (type.matches("include(_if_exists|_dir)?") && fields.size() == 2) {
             return include(line, type, fields.get(1).get(0).text());
@@ -98,7 +98,7 @@ final class HbaChecks extends ChecksBase {
                     ? MALFORMED
                     : new HbaMistake("a line takes one method, and at most one netmask", EXAMPLE);
         }
-        // Nobody knows here what a variable or a file holds.
+        // The content of a variable or a file is unknown here.
         boolean isIndirect = FieldTypes.hasVariable(address) || address.startsWith("@");
         HbaMistake mistake = isIndirect ? null : HbaAddress.mistake(address, hasMask ? next : null);
         String name = fields.get(methodAt).get(0).text();
@@ -146,7 +146,7 @@ final class HbaChecks extends ChecksBase {
                     add(
                             NEVER_MATCHES,
                             line,
-                            "* is no wildcard in pg_hba.conf",
+                            "* is not a wildcard in pg_hba.conf",
                             "write all, a range such as 10.0.0.0/8, or a suffix such as .example.com");
                 } else if (major < 16 && names != fields.get(3) && name.text().startsWith("/")) {
                     add(NEVER_MATCHES, line, "regular expressions need PostgreSQL 16 or newer", "list the names");
@@ -154,7 +154,7 @@ final class HbaChecks extends ChecksBase {
             }
         }
         if (type.equals("hostssl") && !hasTls) {
-            unread(line, "no connection has TLS", "call .tls(secret), or write host");
+            unread(line, "TLS is not enabled", "call .tls(secret), or write host");
         } else if (type.matches("host|hostnogssenc|" + (hasTls ? "hostssl" : "hostnossl"))
                 && fields.get(2).stream()
                         .anyMatch(user -> user.is("all") || user.text().equals("postgres"))) {
@@ -173,7 +173,7 @@ final class HbaChecks extends ChecksBase {
     /** An absolute path may be in the image or on a mounted volume. */
     private void file(Setting<String> line, String path, String fix) {
         if (!path.startsWith("/")) {
-            add(FILE_MISSING, line, "the stack puts no file " + path + " into the data directory", fix);
+            add(FILE_MISSING, line, "the stack does not create the file " + path + " in the data directory", fix);
         }
     }
 
@@ -186,7 +186,7 @@ final class HbaChecks extends ChecksBase {
         return field.stream().map(Token::text).toList();
     }
 
-    /** No manifest knows the addresses of pods, so only a line that rejects all addresses counts. */
+    /** Pod addresses are not known in advance, so only a line that rejects all addresses counts. */
     private void superuser(Setting<String> line, List<String> databases, String address, boolean rejects) {
         if (!rejects) {
             open.addAll(databases);
@@ -197,8 +197,8 @@ final class HbaChecks extends ChecksBase {
             add(
                     LOCKED_OUT,
                     line,
-                    "it keeps the stack's own tools out",
-                    "before it, call .hba(\"host all postgres 10.244.0.0/16 scram-sha-256\") with the range of your pods' addresses");
+                    "it locks out the stack's own tools",
+                    "before it, call .hba(\"host all postgres 10.244.0.0/16 scram-sha-256\") with your cluster's pod CIDR");
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Splits a line of {@code pg_hba.conf} as PostgreSQL does: into fields, each with values that commas separate. */
+/** Splits a line of {@code pg_hba.conf} as PostgreSQL does: into fields, each with comma-separated values. */
 final class HbaLine {
     /**
      * A value of a field.
@@ -19,7 +19,7 @@ final class HbaLine {
 
     private HbaLine() {}
 
-    /** Null where the text is more than one line, or continues on the next one. */
+    /** Null if the string has several lines, or ends with a line continuation. */
     static @Nullable List<List<Token>> fields(String line) {
         String stripped = line.strip();
         if (stripped.endsWith("\\") || stripped.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {

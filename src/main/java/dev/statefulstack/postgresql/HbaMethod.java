@@ -64,7 +64,7 @@ final class HbaMethod {
     HbaMistake mistake() {
         String own = METHODS.get(name);
         if (own == null) {
-            return new HbaMistake("'" + name + "' is no method", "write one of " + String.join(", ", METHODS.keySet()));
+            return new HbaMistake("'" + name + "' is not an authentication method", "write one of " + String.join(", ", METHODS.keySet()));
         }
         if (written.stream().anyMatch(option -> !option.contains("="))) {
             return new HbaMistake(
@@ -77,7 +77,7 @@ final class HbaMethod {
             if (!known.contains(option)) {
                 String meant = Nearest.to(option, known);
                 return new HbaMistake(
-                        "the line has an option that " + name + " does not take",
+                        "the line has an option that " + name + " does not accept",
                         meant.isEmpty()
                                 ? "use only " + String.join(", ", known)
                                         + ", and put double quotes around a value with commas or spaces"
@@ -102,7 +102,7 @@ final class HbaMethod {
         }
         if (!value("clientcert", "verify-full").matches(name.equals("cert") ? "verify-full" : "verify-(full|ca)")) {
             return new HbaMistake(
-                    name + " does not take this value of clientcert",
+                    name + " does not accept this value of clientcert",
                     "write clientcert=verify-full" + (name.equals("cert") ? "" : " or clientcert=verify-ca"));
         }
         return value("clientname", "CN").matches("CN|DN")
@@ -116,7 +116,7 @@ final class HbaMethod {
             return new HbaMistake("ldapurl is not an LDAP URL", "begin it with ldap:// or ldaps://");
         }
         if (!value("ldapport", "389").matches(" *[+-]?0*[1-9].*")) {
-            return new HbaMistake("ldapport is not a port", "write one such as ldapport=389");
+            return new HbaMistake("ldapport is not a port", "write a port, such as ldapport=389");
         }
         boolean binds = options.containsKey("ldapprefix") || options.containsKey("ldapsuffix");
         boolean urlHasBase = url != null && url.matches("[^/]*//[^/]*/.*");
@@ -152,11 +152,11 @@ final class HbaMethod {
             }
         }
         return value("radiusports", "").matches("(.*,)? *[^\\d\\s,+-].*")
-                ? new HbaMistake("radiusports is not a list of ports", "write one such as radiusports=1812")
+                ? new HbaMistake("radiusports is not a list of ports", "write ports, such as radiusports=1812")
                 : null;
     }
 
-    /** @param valid in place of a value that is missing, or that a variable fills in later */
+    /** @param valid returned if the value is missing, or is a variable that is substituted later */
     private String value(String option, String valid) {
         String value = options.getOrDefault(option, valid);
         return value.contains("${") ? valid : value;

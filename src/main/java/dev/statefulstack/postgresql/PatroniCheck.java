@@ -13,29 +13,29 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Looks for mistakes in anybody's manifests of Patroni. Most people build its image themselves, so any image counts. */
+/** Checks Patroni in any manifests. Most users build their own Patroni image, so the image name is ignored. */
 final class PatroniCheck implements Check {
     private static final Rule GRACE = Rule.warning(
             "patroni-grace-short",
-            "a primary that is killed keeps its lock until that expires, and its replicas may lack the last commits",
+            "a killed primary holds the leader lock until it expires, and its standbys may miss the last commits",
             "patroni/patroni patroni/ha.py shutdown");
 
     private static final Rule READINESS = Rule.warning(
             "patroni-readiness-primary",
-            "replicas are never ready, so a rolling update stops at the first of them",
+            "standbys are never ready, so a rolling update stops at the first standby",
             "patroni/patroni patroni/api.py do_GET");
 
     private static final Rule SERVICE = Rule.warning(
             "patroni-config-service-missing",
-            "Kubernetes deletes Endpoints without a Service, and these hold the cluster's state",
+            "Kubernetes deletes Endpoints that have no Service, and Patroni stores the cluster's state in them",
             "patroni/patroni patroni/dcs/kubernetes.py _create_config_service");
 
     private static final Rule DATA = Rule.warning(
             "patroni-data-not-kept",
-            "the database is lost when all pods go at once, and Patroni then waits for a leader for ever",
+            "the database is lost if all pods are deleted at once, and Patroni then waits for a leader forever",
             "patroni/patroni patroni/ha.py bootstrap");
 
-    /** The path {@code /} is another name of {@code /primary}. */
+    /** The path {@code /} is an alias of {@code /primary}. */
     private static final Pattern ONLY_PRIMARY =
             Pattern.compile("^/$|(^|:8008)/(primary|leader|master|read-write)\\b(?!.*\\|\\|)");
 
@@ -43,20 +43,20 @@ final class PatroniCheck implements Check {
     public void check(Inventory all) {
         for (Server server : Server.in(all.documents(), Patroni::runsIn)) {
             int grace = server.podInteger(30, "terminationGracePeriodSeconds");
-            // No time at all is a finding for every server.
+            // A general rule reports a grace period of 0.
             if (grace > 0 && grace < 30) {
                 server.reportSet(
                         GRACE,
                         "spec.template.spec.terminationGracePeriodSeconds",
-                        "Patroni has " + grace + " s to stop the server and hand over",
+                        "Patroni has only " + grace + " s to stop the server and release the leader lock",
                         "set terminationGracePeriodSeconds: 120");
             }
             if (server.replicas() > 1 && Probes.asks(server, Probes.READINESS, ONLY_PRIMARY)) {
                 server.report(
                         READINESS,
                         Probes.READINESS,
-                        "the probe asks whether the member is the primary",
-                        "ask for /readiness, and let the Service select Patroni's label of the primary");
+                        "the probe succeeds only on the primary",
+                        "probe /readiness, and make the Service select Patroni's label for the primary");
             }
             service(server, all);
             data(server);
@@ -73,7 +73,7 @@ final class PatroniCheck implements Check {
             server.reportEnv(
                     SERVICE,
                     variable,
-                    "there is no Service '" + name + "', and no Role lets Patroni create it",
+                    "there is no Service '" + name + "', and no Role allows Patroni to create it",
                     "add it, with clusterIP: None and without a selector");
         }
     }
@@ -89,10 +89,10 @@ final class PatroniCheck implements Check {
                 .anyMatch(item -> List.of(word, "*").contains(Nodes.text(item)));
     }
 
-    /** The innermost mount counts, and a claim goes before a volume of the same name. */
+    /** The innermost mount counts, and a volumeClaimTemplate overrides a volume of the same name. */
     private static void data(Server server) {
-        String said = server.env("PATRONI_POSTGRESQL_DATA_DIR");
-        String directory = said.isEmpty() ? server.env("PGDATA") : said;
+        String configured = server.env("PATRONI_POSTGRESQL_DATA_DIR");
+        String directory = configured.isEmpty() ? server.env("PGDATA") : configured;
         String path = directory.isEmpty() ? Patroni.VOLUME : directory;
         String volume = Nodes.maps(server.container(), "volumeMounts").stream()
                 .filter(mount ->

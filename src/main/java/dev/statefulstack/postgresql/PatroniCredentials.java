@@ -29,8 +29,7 @@ final class PatroniCredentials {
                         .files(SUPERUSER)
                         .how(SET_BY_PRIMARY)
                         .ofClients(),
-                // With another reference, a restarted replica cannot stream from the primary that still has the old
-                // one.
+                // If the reference changes, a restarted standby cannot stream: the primary still has the old password.
                 Credential.of("replication password", Read.RELOAD)
                         .files(REPLICATION)
                         .how(SET_BY_PRIMARY)
@@ -43,7 +42,7 @@ final class PatroniCredentials {
                         .files(PostgreSqlConfig.TLS_FOLDER + "/tls.crt", PostgreSqlConfig.TLS_FOLDER + "/tls.key")
                         .how("servers reload it without a restart"),
                 // Without member.py, Patroni creates these roles only at bootstrap.
-                Credential.of("password of a role of Patroni", Read.BY_HAND)
+                Credential.of("password of a Patroni role", Read.BY_HAND)
                         .variables("PATRONI_(SUPERUSER|REPLICATION|REWIND)_PASSWORD")
                         .how("set it on the primary first, with \\password and the name of the role in psql"));
     }

@@ -2,6 +2,7 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Fact;
 import dev.statefulstack.change.Health;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.tree.MapNode;
@@ -9,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Patroni for its members. Source: patroni/patroni patroni/utils.py cluster_as_json, patroni/api.py. */
+/** Queries Patroni's REST API for the members. Source: patroni/patroni patroni/utils.py cluster_as_json, patroni/api.py. */
 final class PatroniHealth {
     private static final long MEGABYTE = 1 << 20;
 
@@ -41,14 +42,14 @@ final class PatroniHealth {
         }
         String scope = Nodes.text(cluster, "scope");
         if (Nodes.text(cluster, "pause").equals("true")) {
-            facts.add(Fact.problem("failover is switched off").aboutCluster().why("run patronictl resume " + scope));
+            facts.add(Fact.problem("automatic failover is paused").aboutCluster().why("run patronictl resume " + scope));
         }
         if (!hasPrimary) {
             facts.add(Fact.problem("no member is the primary").aboutCluster().next("patronictl", "list"));
             return facts;
         }
         if (members.size() < wanted) {
-            facts.add(Fact.problem("Patroni sees " + members.size() + " of " + wanted + " members")
+            facts.add(Fact.problem("Patroni sees " + members.size() + " of " + Counts.of(wanted, "member"))
                     .aboutCluster()
                     .next("patronictl", "list"));
         }
@@ -56,7 +57,7 @@ final class PatroniHealth {
             String name = Nodes.text(member, "name");
             String state = Nodes.text(member, "state");
             if (leads(member) && !state.matches("running|streaming|in archive recovery")) {
-                facts.add(Fact.problem("it is the primary, and its state is " + state)
+                facts.add(Fact.problem("it is the primary, but its state is " + state)
                         .about(name)
                         .next("patronictl", "list"));
             } else if (!leads(member) && !state.equals("streaming")) {
@@ -72,7 +73,7 @@ final class PatroniHealth {
         return facts;
     }
 
-    /** The lag is measured from the last position that a primary has stored, also when that primary is gone. */
+    /** Patroni measures the lag from the last WAL position that a primary stored, even if that primary is gone. */
     private static Fact data(@Nullable MapNode member, MapNode status) {
         long position = Math.max(
                 number(Nodes.text(status, "xlog", "location")),

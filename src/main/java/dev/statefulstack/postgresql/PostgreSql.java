@@ -17,11 +17,11 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Objects;
 
-/** What is true of PostgreSQL's servers, with the official image. */
+/** The system spec of a standalone PostgreSQL server with the official image. */
 public final class PostgreSql {
     private static final String PLACE = "PGDATA";
 
-    /** Up to version 17; newer ones have a directory for each version beside it. */
+    /** The data directory up to version 17. Newer images have one directory per major version next to it. */
     private static final String DATA = "/var/lib/postgresql/data";
 
     private static final int MOVED = 18;
@@ -32,8 +32,8 @@ public final class PostgreSql {
             // bitnami/charts issue 8346. pg_basebackup writes primary_conninfo; the others are tools that call it.
             .alone(
                     "(?i)replic|standby|basebackup|primary_conninfo|patroni|repmgr|autoctl|stolon|pgpool",
-                    "keep one pod: nothing in the manifests makes the others replicas of it. For replicas, use"
-                            + " StatefulStack.postgresql(name), or an operator such as CloudNativePG, and load a dump into the new cluster")
+                    "keep one pod: nothing in the manifests configures replication. For standbys, use"
+                            + " StatefulStack.postgresql(name) or an operator such as CloudNativePG, and restore a dump into the new cluster")
             .growing(set -> null)
             .shrinking(set -> null)
             // PostgreSQL documentation: upgrading a PostgreSQL cluster.
@@ -42,7 +42,7 @@ public final class PostgreSql {
             // docker-library/postgres docker-entrypoint.sh.
             .credentials(Credential.initialPassword(
                     "(POSTGRES|POSTGRESQL)_(POSTGRES_)?PASSWORD",
-                    "The command asks for the new password twice, and runs ALTER USER.",
+                    "The command prompts for the new password twice, and runs ALTER USER.",
                     "sh",
                     "-c",
                     "psql -U \"${POSTGRES_USER:-postgres}\" -d postgres -c \"\\\\password\""))
@@ -52,58 +52,58 @@ public final class PostgreSql {
                     // postgres/postgres miscinit.c ValidatePgVersion.
                     new Ending(
                             "data directory was initialized by PostgreSQL version",
-                            "the image has another major version than the data. Set the old tag again. To upgrade, write all"
-                                    + " data to a file with pg_dumpall, start the new version as another StatefulSet, and load the"
+                            "the image's major version differs from the data's. Roll back to the old tag. To upgrade, dump all"
+                                    + " data to a file with pg_dumpall, start the new version as another StatefulSet, and restore the"
                                     + " file with psql"),
                     // postgres/postgres initdb.c warn_on_mount_point.
                     new Ending(
                             "It contains a lost.found directory",
-                            "the data directory is the top of the volume, which is never quite empty. Set"
-                                    + " PGDATA=/var/lib/postgresql/data/pgdata, a folder inside the volume; or mount the claim"
+                            "the data directory is the root of the volume, which contains lost+found. Set"
+                                    + " PGDATA=/var/lib/postgresql/data/pgdata, a subdirectory of the volume, or mount the PVC"
                                     + " with subPath: pgdata"),
                     // postgres/postgres miscinit.c checkDataDir; docker-library/postgres Dockerfile.
                     new Ending(
                             "data directory .* has wrong ownership|data directory .* has invalid permissions",
-                            "the data must belong to the server's user, and be closed to others (mode 0700). Debian images have"
+                            "the data directory must belong to the server's user and have mode 0700. Debian images use"
                                     + " user 999, Alpine images 70: set runAsUser to the owner of the data, or run chown -R and"
                                     + " chmod 700 on it in an init container as root"),
                     // docker-library/postgres docker-entrypoint.sh docker_error_old_databases.
                     new Ending(
                             "there appears to be PostgreSQL data in",
-                            "from version 18 on, the volume belongs at /var/lib/postgresql, not at /var/lib/postgresql/data. If"
-                                    + " it holds data of an older version, set the old image again first, and take the data out"
+                            "since version 18, the volume must be mounted at /var/lib/postgresql, not at /var/lib/postgresql/data. If"
+                                    + " it holds data of an older version, first roll back to the old image and dump the data"
                                     + " with pg_dumpall"),
                     // postgres/postgres xlogrecovery.c InitWalRecovery.
                     new Ending(
                                     "could not locate a valid checkpoint record",
-                                    "the log that the server recovers from is damaged, often because two pods used one volume. Copy"
-                                            + " the files away first. Then restore a backup; the last resort is pg_resetwal -f on"
-                                            + " another copy: the last changes are lost and others can be wrong")
+                                    "the WAL is corrupt, often because two pods used one volume. Copy"
+                                            + " the files to a safe place first. Then restore a backup. The last resort is pg_resetwal -f on"
+                                            + " another copy: it loses the last transactions and can leave data inconsistent")
                             .destructive("Or, as {copy} has the data: delete {pod} and its PVC"),
                     // docker-library/postgres, docker-library/mysql and MariaDB/mariadb-docker docker-entrypoint.sh.
                     new Ending(
                             "Database is uninitialized and",
-                            "the data directory is empty. If there was data, look first where the volume is mounted. For a new"
-                                    + " database set POSTGRES_PASSWORD, MYSQL_ROOT_PASSWORD or MARIADB_ROOT_PASSWORD from a"
-                                    + " Secret; it counts only at this first start"))
+                            "the data directory is empty. If there was data, first check where the volume is mounted. For a new"
+                                    + " database, set POSTGRES_PASSWORD, MYSQL_ROOT_PASSWORD or MARIADB_ROOT_PASSWORD from a"
+                                    + " Secret; it is used only when the database is initialized"))
             .rules(
                     new SystemRule(
                             Rule.warning(
                                             "postgres-volume-not-empty",
-                                            "a new volume with ext4 has a directory lost+found, and initdb refuses a directory"
+                                            "a new ext4 volume contains lost+found, and initdb rejects a directory"
                                                     + " that is not empty",
                                             "postgres/postgres initdb.c warn_on_mount_point")
                                     .fixInJava("for a new database, call .env(\"PGDATA\", \"" + DATA + "/pgdata\")"),
                             server -> isTopOfVolume(server) ? "volumeMounts" : "",
-                            "the data directory is the top of the volume",
+                            "the data directory is the root of the volume",
                             "for a new database, set PGDATA=" + DATA
-                                    + "/pgdata, a directory inside the volume, or mount the claim with a subPath. One that has"
-                                    + " data stays where it is"),
+                                    + "/pgdata, a subdirectory of the volume, or mount the PVC with a subPath. Do not"
+                                    + " change the path of an existing database"),
                     new SystemRule(
                             Rule.warning(
                                             "postgres-volume-moved",
-                                            "from version 18 on, the image has its data elsewhere, and stops where it finds a volume"
-                                                    + " at the old place",
+                                            "since version 18, the image uses a different data directory, and exits if it finds a volume"
+                                                    + " at the old path",
                                             "docker-library/postgres docker-entrypoint.sh docker_error_old_databases")
                                     .fixInJava("call .data(\"/var/lib/postgresql\")"),
                             server -> isAtOldPlace(server) ? "volumeMounts" : "",
@@ -118,13 +118,13 @@ public final class PostgreSql {
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
         return was.major() == is.major() && was.major() >= 10
                 ? Remedy.steps()
-                : Remedy.fix("keep the version: PostgreSQL " + is + " does not start on the files of " + was
-                        + ". Make a new set with " + is
-                        + ", and load into it what pg_dumpall writes; or run pg_upgrade, with the"
-                        + " programs of both versions, while the server is stopped");
+                : Remedy.fix("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
+                        + ". Create a new StatefulSet with " + is
+                        + " and restore the output of pg_dumpall into it, or run pg_upgrade with the"
+                        + " binaries of both versions while the server is stopped");
     }
 
-    /** What an own command does with the directory is not known. */
+    /** False with a custom command, which may use the directory in any way. */
     private static boolean isTopOfVolume(Server server) {
         String directory = server.variable(PLACE) == null ? DATA : server.env(PLACE);
         return !server.isUnseen(PLACE)
@@ -138,7 +138,7 @@ public final class PostgreSql {
         return server.variable(PLACE) == null && !server.isUnseen(PLACE) && isMoved(server) && hasTopAt(server, DATA);
     }
 
-    /** Without a tag, or with one that is no version, an image is the newest one. */
+    /** An image with no tag or with {@code latest} is the newest version. */
     private static boolean isMoved(Server server) {
         Version version = SPEC.version(server.set());
         ImageReference image = Workload.image(server.container());
@@ -149,7 +149,7 @@ public final class PostgreSql {
                         && (image.tag() == null || image.tag().equals("latest"));
     }
 
-    /** Whether the top of a claim's volume is mounted at the directory itself. */
+    /** Whether the root of a PVC is mounted exactly at the directory. */
     private static boolean hasTopAt(Server server, String directory) {
         for (MapNode mount : Nodes.maps(server.container(), "volumeMounts")) {
             boolean isPart = mount.get("subPath") != null || mount.get("subPathExpr") != null;

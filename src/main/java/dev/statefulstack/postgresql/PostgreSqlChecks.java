@@ -20,7 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Looks for mistakes in the options of PostgreSQL. */
+/** Checks the options of a PostgreSQL stack. */
 final class PostgreSqlChecks extends ChecksBase {
     static final Rule ILLEGAL = Rule.fatal(
             "postgres-option-illegal",
@@ -29,7 +29,7 @@ final class PostgreSqlChecks extends ChecksBase {
 
     static final Rule TOO_FEW = Rule.error(
             "postgres-writes-wait",
-            "a commit waits until a replica has it",
+            "with synchronous replication, a commit waits until a standby has it",
             "patroni/patroni patroni/ha.py, synchronous_mode_strict");
 
     static final Rule UNSAFE = Rule.error(
@@ -38,7 +38,7 @@ final class PostgreSqlChecks extends ChecksBase {
             "PostgreSQL: synchronous_commit, fsync");
 
     static final Rule MEMORY = Rule.warning(
-            "postgres-memory-short", "the kernel kills a container that needs more than its limit", "statefulstack");
+            "postgres-memory-short", "a container that exceeds its memory limit is OOM-killed", "statefulstack");
 
     /** Source: PostgreSQL documentation: preset options, initdb. */
     private static final String FOUNDING = "server_encoding|lc_(collate|ctype)|wal_segment_size|data_checksums";
@@ -51,7 +51,7 @@ final class PostgreSqlChecks extends ChecksBase {
     private static final String RECOVERY =
             "archive_cleanup_command|promote_trigger_file|restore_command|recovery_(end_command|min_apply_delay|target.*)";
 
-    /** Patroni drops a parameter that the server does not know. Read when the first of a user's own is looked at. */
+    /** Patroni drops parameters that the server does not know. The list is loaded on the first {@code .config}. */
     private static final class Known {
         static final ServerSettings ALL = new ServerSettings("PostgreSQL", Severity.WARNING, "postgresql");
 
@@ -74,7 +74,7 @@ final class PostgreSqlChecks extends ChecksBase {
                     options.setting(PostgreSqlStack.SYNCHRONOUS_REPLICATION),
                     settings.replicas() == 2
                             ? "with two members, writes stop whenever one of them restarts"
-                            : "there is no replica",
+                            : "there is no standby",
                     "call .replicas(3)");
         }
         for (Setting<ClientView> etcd : options.given(PostgreSqlStack.ETCD)) {
@@ -82,7 +82,7 @@ final class PostgreSqlChecks extends ChecksBase {
                 add(
                         ILLEGAL,
                         etcd,
-                        etcd.get() + " is not the port 2379 of an etcd",
+                        etcd.get() + " is not the client port 2379 of an etcd cluster",
                         "pass StatefulStack.etcd(name).namespace(...).clientView()");
             }
         }
@@ -95,10 +95,10 @@ final class PostgreSqlChecks extends ChecksBase {
         }
     }
 
-    /** As much as can be, where the option has a finding of its own. */
+    /** Unlimited if the option is invalid, which another finding reports. */
     private long memory() {
-        Setting<String> said = settings.memorySetting();
-        Long bytes = said == null || said.value() == null ? null : Quantities.parseBytes(said.get());
+        Setting<String> memory = settings.memorySetting();
+        Long bytes = memory == null || memory.value() == null ? null : Quantities.parseBytes(memory.get());
         return bytes == null ? Long.MAX_VALUE : bytes;
     }
 
@@ -110,8 +110,8 @@ final class PostgreSqlChecks extends ChecksBase {
             add(
                     ILLEGAL,
                     line,
-                    "it is not a name in lower case with a value on one line",
-                    "write one such as \"work_mem\", \"16MB\"");
+                    "the name must be in lower case, and the value on one line",
+                    "write a parameter such as \"work_mem\", \"16MB\"");
         } else if (key.matches(COMPUTED)) {
             add(
                     ILLEGAL,
@@ -119,35 +119,35 @@ final class PostgreSqlChecks extends ChecksBase {
                     key + " is set by the stack or by Patroni",
                     key.startsWith("ssl")
                             ? "call .tls(secret)"
-                            : key.startsWith("sync") ? "call .synchronousReplication()" : "leave it out");
+                            : key.startsWith("sync") ? "call .synchronousReplication()" : "remove it");
         } else if (key.matches(FOUNDING)) {
             add(
                     ILLEGAL,
                     line,
-                    key + " is no parameter: initdb fixes it when the cluster is founded",
+                    key + " is read-only: initdb sets it when the cluster is initialized",
                     key.matches("server_encoding|lc_.*")
-                            ? "leave it out. For another encoding or locale, run CREATE DATABASE with TEMPLATE template0 before you add .database(...)"
-                            : "leave it out");
+                            ? "remove it. For another encoding or locale, run CREATE DATABASE with TEMPLATE template0 before you add .database(...)"
+                            : "remove it");
         } else if (value.matches("'[^']*'")) {
-            add(ILLEGAL, line, "the quotes would be part of the value", "leave them out");
+            add(ILLEGAL, line, "the quotes would be part of the value", "remove them");
         } else if (value.matches("[0-9]+[KMGT]i")) {
             add(
                     ILLEGAL,
                     line,
-                    "PostgreSQL has other units than Kubernetes",
+                    "PostgreSQL does not accept Kubernetes units",
                     "write " + value.replace('i', 'B').replace('K', 'k'));
         } else if (least >= 0 && (!Names.isDecimal(value, 6) || Integer.parseInt(value) < least)) {
             add(
                     ILLEGAL,
                     line,
-                    "Patroni does not take '" + value + "' for " + key,
-                    "write a number from " + least + " on");
+                    "Patroni does not accept '" + value + "' for " + key,
+                    "write a number of at least " + least);
         } else if (key.equals("wal_level") && !value.matches("replica|logical")) {
-            add(ILLEGAL, line, "replicas cannot follow with '" + value + "'", "write replica or logical");
+            add(ILLEGAL, line, "streaming replication does not work with '" + value + "'", "write replica or logical");
         } else if (key.matches("synchronous_commit|fsync")
                 && value.matches("(?i)off|false|no|0|local|remote_write")
                 && options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null) {
-            add(UNSAFE, line, "it undoes .synchronousReplication()", "leave one of both out");
+            add(UNSAFE, line, "it undoes .synchronousReplication()", "remove one of the two");
         } else if (key.equals("shared_buffers")
                 && value.matches("[0-9]{1,6}[MG]B")
                 && Long.parseLong(value.replaceAll("\\D", "")) << (value.endsWith("GB") ? 30 : 20) > memory() / 4 * 3) {
@@ -155,9 +155,9 @@ final class PostgreSqlChecks extends ChecksBase {
                     MEMORY,
                     line,
                     "the buffers take more than three quarters of the memory",
-                    "leave it out, or raise .memory(size)");
+                    "remove it, or raise .memory(size)");
         } else if (key.matches(RECOVERY)) {
-            unread(line, "Patroni drops recovery parameters", "leave it out");
+            unread(line, "Patroni drops recovery parameters", "remove it");
         } else if (!key.contains(".")) {
             // Names with a dot belong to extensions.
             ImageReference image = settings.imageReference();
@@ -171,7 +171,7 @@ final class PostgreSqlChecks extends ChecksBase {
         }
     }
 
-    /** Below it, Patroni goes on with its default. Negative where it has no such limit. */
+    /** The minimum below which Patroni falls back to its default; negative if there is none. */
     private static int least(String parameter) {
         return switch (parameter) {
             case "max_connections" -> 25;
@@ -186,30 +186,30 @@ final class PostgreSqlChecks extends ChecksBase {
 
     private void databases() {
         Map<String, Env.SecretKey> passwords = new TreeMap<>();
-        for (Setting<Database> said : options.given(PostgreSqlStack.DATABASE)) {
-            Database database = said.get();
-            secretName(said, database.password().secret());
-            key(said, database.password().secret(), database.password().key());
+        for (Setting<Database> setting : options.given(PostgreSqlStack.DATABASE)) {
+            Database database = setting.get();
+            secretName(setting, database.password().secret());
+            key(setting, database.password().secret(), database.password().key());
             Env.SecretKey earlier = passwords.putIfAbsent(database.owner(), database.password());
             if (!isName(database.name()) || !isName(database.owner())) {
                 add(
                         ILLEGAL,
-                        said,
+                        setting,
                         "a name is empty, longer than 63 bytes, or has a control character",
-                        "write one such as \"shop\"");
+                        "write a name such as \"shop\"");
             } else if (database.name().matches("postgres|template[01]")
                     || database.owner().matches("postgres|standby|public|none|pg_.*")) {
                 add(
                         ILLEGAL,
-                        said,
-                        "the server has its own use for this database or role",
-                        "call both like the application");
+                        setting,
+                        "the name of this database or role is reserved",
+                        "name both after the application");
             } else if (earlier != null && !earlier.equals(database.password())) {
                 add(
                         ILLEGAL,
-                        said,
-                        database.owner() + " has its password in the " + earlier + " already",
-                        "name the same key, or another owner");
+                        setting,
+                        database.owner() + " already gets its password from the " + earlier,
+                        "use the same key, or another owner");
             }
         }
     }

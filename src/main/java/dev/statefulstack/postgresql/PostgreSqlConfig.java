@@ -23,10 +23,10 @@ final class PostgreSqlConfig {
     static final String SUPERUSER = "postgres";
     static final String STANDBY = "standby";
 
-    /** Before the number of a role, in the name of the volume with its password. */
+    /** The name of a role's password volume is this prefix and the role's index. */
     static final String PASSWORD = "password-";
 
-    /** Patroni takes these only from its store. Source: patroni/patroni patroni/postgresql/config.py CMDLINE_OPTIONS. */
+    /** Patroni reads these only from its DCS. Source: patroni/patroni patroni/postgresql/config.py CMDLINE_OPTIONS. */
     static final List<String> SHARED = List.of(
             "max_connections",
             "max_locks_per_transaction",
@@ -59,7 +59,7 @@ final class PostgreSqlConfig {
         return passwords;
     }
 
-    /** By role. Volumes have numbers, since not every name of a role is one of a volume. */
+    /** By role. The volumes are numbered, because not every role name is a valid volume name. */
     Map<String, Storage.Files> passwordFiles() {
         Map<String, Storage.Files> files = new LinkedHashMap<>();
         passwords().forEach((role, key) -> {
@@ -82,7 +82,7 @@ final class PostgreSqlConfig {
         Map<String, String> databases = new TreeMap<>();
         options.values(PostgreSqlStack.DATABASE).forEach(database -> databases.put(database.name(), database.owner()));
         Map<String, String> own = parameters();
-        // A null takes an earlier value out of the store.
+        // A null removes an earlier value from the DCS.
         Map<String, @Nullable String> shared = new TreeMap<>();
         SHARED.forEach(name -> shared.put(name, own.remove(name)));
         return Json.write(Json.object(
@@ -103,7 +103,7 @@ final class PostgreSqlConfig {
     private Map<String, @Nullable Object> shared(Map<String, @Nullable String> parameters) {
         boolean isSynchronous = options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null;
         Map<String, @Nullable Object> shared = Json.object("ttl", 30, "loop_wait", 5, "retry_timeout", 10);
-        // Without it, the primary stops taking writes whenever the store is away.
+        // Without it, the primary is demoted whenever the DCS is unavailable.
         shared.put("failsafe_mode", true);
         shared.put("synchronous_mode", isSynchronous ? "quorum" : "off");
         shared.put("synchronous_mode_strict", isSynchronous);
@@ -115,7 +115,7 @@ final class PostgreSqlConfig {
 
     private Map<String, @Nullable Object> patroni(Map<String, String> parameters) {
         String namespace = settings.site().namespace();
-        // The ConfigMaps get no label by which Argo CD or a prune would take them for the stack's.
+        // Patroni's ConfigMaps must not have the stack's labels, or Argo CD and kubectl would prune them.
         Map<String, @Nullable Object> patroni = options.find(PostgreSqlStack.ETCD) == null
                 ? Json.object(
                         "kubernetes",
@@ -133,7 +133,7 @@ final class PostgreSqlConfig {
                 Json.object("listen", "*:" + Patroni.SQL_PORT, "pgpass", RUN + "/pgpass");
         server.put("use_unix_socket", true);
         server.put("use_unix_socket_repl", true);
-        // A copy would otherwise wait minutes for a spread checkpoint.
+        // A base backup would otherwise wait minutes for a spread checkpoint.
         server.put("basebackup", Json.object("checkpoint", "fast"));
         server.put("pg_hba", hba());
         server.put("parameters", parameters);
@@ -141,14 +141,14 @@ final class PostgreSqlConfig {
         return patroni;
     }
 
-    /** The method md5 takes SCRAM too, and a release may have passwords of both kinds. */
+    /** The method md5 accepts SCRAM too, and a Bitnami release may have passwords of both kinds. */
     private List<String> hba() {
         String host = hasTls ? "hostssl" : "host";
         List<String> lines = new ArrayList<>(List.of(
                 "local all,replication all trust", host + " replication,postgres " + STANDBY + " all scram-sha-256"));
         List<String> own = options.values(PostgreSqlStack.HBA);
         if (hasTls && !own.isEmpty()) {
-            // A line with "host" would also let in clients without TLS.
+            // A custom line with "host" would also accept clients without TLS.
             lines.add("hostnossl all,replication all all reject");
         }
         lines.addAll(own);
@@ -159,20 +159,20 @@ final class PostgreSqlConfig {
     private Map<String, String> parameters() {
         long memory = megabytes(settings.resources().memory());
         long disk = megabytes(settings.storageSize());
-        Map<String, String> said = new TreeMap<>();
-        options.values(PostgreSqlStack.CONFIG).forEach(line -> said.put(line.key(), line.value()));
-        long connections = Long.parseLong(said.getOrDefault("max_connections", "100"));
+        Map<String, String> custom = new TreeMap<>();
+        options.values(PostgreSqlStack.CONFIG).forEach(line -> custom.put(line.key(), line.value()));
+        long connections = Long.parseLong(custom.getOrDefault("max_connections", "100"));
         Map<String, String> all = new TreeMap<>();
         all.put("shared_buffers", size(memory / 4, 1));
         all.put("effective_cache_size", size(memory * 3 / 4, 1));
         all.put("maintenance_work_mem", size(Math.min(memory / 16, 1024), 1));
         all.put("work_mem", size(Math.min(memory / 4 / connections, 1024), 1));
         all.put("max_wal_size", size(Math.min(disk / 10, 16_384), 80));
-        // Without a limit, a slot that nobody reads fills the volume.
+        // Without a limit, an inactive replication slot fills the volume.
         all.put("max_slot_wal_keep_size", size(disk / 4, 80));
         // A node may have huge pages that the pod must not use.
         all.put("huge_pages", "off");
-        // The default image would load its makers' extensions, and the data would start in no other image.
+        // The default image would load Timescale's extensions, and no other image could then start on the data.
         all.put("shared_preload_libraries", "");
         all.put("unix_socket_directories", RUN);
         if (hasTls) {
@@ -180,7 +180,7 @@ final class PostgreSqlConfig {
             all.put("ssl_cert_file", RUN + "/tls.crt");
             all.put("ssl_key_file", RUN + "/tls.key");
         }
-        all.putAll(said);
+        all.putAll(custom);
         return all;
     }
 

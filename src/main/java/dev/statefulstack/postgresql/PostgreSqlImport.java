@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which options of the stack stand for what a release of Bitnami's charts has, or a stack's own manifests. */
+/** Translates a release of Bitnami's charts, or a stack's own manifests, into the stack's options. */
 public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
     public PostgreSqlImport() {
         super(
@@ -52,7 +52,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
                         "PGDATA",
                         "/bitnami/postgresql/data",
                         (member, calls, value) -> calls.note("the directory " + value
-                                + ": the stack looks for the folder data at the top of the volume")),
+                                + ": the stack expects the directory data at the root of the volume")),
                 new Word(
                         Patroni.ETCD,
                         "",
@@ -95,7 +95,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
         return !member.set().name().matches(".*-(read|witness)");
     }
 
-    /** All versions of a series read the same files, and the image has no tag for most of them. */
+    /** All minor versions share one data format, and the image has no tag for most of them. */
     @Override
     protected String version(Member release) {
         Releases.Series series = series(release);
@@ -110,7 +110,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
     @Override
     protected void part(KnownCluster<PostgreSqlStack> cluster, Member part, Calls calls) {
         calls.note(
-                "the set " + part.set().name() + ": delete it, and raise .replicas(n). New members copy the primary");
+                "the StatefulSet " + part.set().name() + ": delete it, and raise .replicas(n). New members clone the primary");
     }
 
     @Override
@@ -123,7 +123,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
         }
     }
 
-    /** With a user of the application, POSTGRES_PASSWORD is that user's. */
+    /** If there is an application user, POSTGRES_PASSWORD belongs to that user. */
     private static void passwords(Member member, Calls calls) {
         Env.SecretKey superuser = key(
                 member,
@@ -132,23 +132,23 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
                 key(member, member.label("name").endsWith("-ha") ? "REPMGR_PASSWORD" : "POSTGRES_REPLICATION_PASSWORD");
         if (superuser == null) {
             calls.note(
-                    "a password of postgres: make a Secret, and call .superuserPassword(secret, key) and .replicationPassword(secret, key)");
+                    "a password for postgres: create a Secret, and call .superuserPassword(secret, key) and .replicationPassword(secret, key)");
         } else {
             passwords(superuser, replication == null ? superuser : replication, calls);
             if (replication == null) {
                 calls.note(
-                        "a password for replication: standby gets that of postgres. Better give it a key of its own");
+                        "a replication password: the role standby shares the password of postgres. Give it a separate key");
             }
         }
     }
 
-    /** Only a note: with the option, the stack would undo a password that somebody has changed with ALTER ROLE. */
+    /** Only a note: with the option, the stack would overwrite a password that was changed with ALTER ROLE. */
     private static void application(Member member, Calls calls) {
         String user = member.env("POSTGRES_USER");
         String database = member.env(member.variable("POSTGRES_DB") == null ? "POSTGRES_DATABASE" : "POSTGRES_DB");
         if (!user.matches("|postgres") && !database.isEmpty()) {
             calls.note("the database " + database + " and the role " + user
-                    + ": both stay as they are. For clientView() to know them, call .database(\"" + database + "\", \""
+                    + ": both stay unchanged. To expose them in clientView(), call .database(\"" + database + "\", \""
                     + user + "\", secret, key): the role then gets the password of that key");
         }
     }
@@ -158,7 +158,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
         calls.add("replicationPassword", replication.secret(), replication.key());
     }
 
-    /** Older charts have a variable from the Secret, newer ones a file of it. */
+    /** Older charts pass the Secret as an environment variable, newer ones as a file. */
     private static Env.@Nullable SecretKey key(Member member, String variable) {
         if (Nodes.find(member.variable(variable), "valueFrom", "secretKeyRef") instanceof MapNode reference) {
             return new Env.SecretKey(Nodes.text(reference, "name"), Nodes.text(reference, "key"));
@@ -185,7 +185,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
         if (Nodes.text(file, "shared", "synchronous_mode_strict").equals("true")) {
             calls.add("synchronousReplication");
         }
-        calls.note("your own parameters and lines of pg_hba in " + PostgreSqlConfig.FILE
-                + ": say them with .config(key, value) and .hba(line)");
+        calls.note("custom parameters and pg_hba lines in " + PostgreSqlConfig.FILE
+                + ": set them with .config(key, value) and .hba(line)");
     }
 }

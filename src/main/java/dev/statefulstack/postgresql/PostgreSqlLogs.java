@@ -3,9 +3,9 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.change.Fact;
 import dev.statefulstack.change.LogMessage;
 
-/** The log messages of PostgreSQL, Patroni and {@code member.py} that prove something. */
+/** The log messages of PostgreSQL, Patroni and {@code member.py} that {@code doctor} uses as evidence. */
 final class PostgreSqlLogs {
-    static final Fact NO_CONNECTION = Fact.cause("no connection is free")
+    static final Fact NO_CONNECTION = Fact.cause("all connection slots are in use")
             .why("new clients are refused. Shrink the applications' connection pools, or raise max_connections");
 
     static final LogMessage TOO_MANY_CLIENTS =
@@ -31,7 +31,7 @@ final class PostgreSqlLogs {
                                     .aboutCluster()
                                     .why(
                                             "if there should be data, look for its volumes first. For an empty database, see"
-                                                    + " 'Start again with empty volumes' on the page of PostgreSQL")
+                                                    + " 'Start again with empty volumes' on the PostgreSQL page")
                                     .next("patronictl", "list"))
                     .until("bootstrap gate: (this volume is empty;|this member has joined)|trying to bootstrap"),
             // The primary logs the same error without the prefix.

@@ -27,12 +27,12 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The members, their Services and their rights. */
+/** Plans the members, their Services and their RBAC permissions. */
 final class PostgreSqlPlanner {
     static final String SQL = "postgresql";
     static final String API = "patroni";
 
-    /** The Role names at least so many pods, so that those which leave keep their rights until they have stopped. */
+    /** The Role lists at least this many pods, so that after a scale-down the terminating pods keep their permissions. */
     private static final int NAMED_PODS = 9;
 
     private final Settings settings;
@@ -66,15 +66,15 @@ final class PostgreSqlPlanner {
                         Patroni.FOLDER + "collations.sh",
                         Template.load("postgresql/collations.sh").fill())
                 .command("python3", Patroni.SCRIPT)
-                // Members call each other by address, so they need no DNS while the control plane is away.
+                // Members connect by IP address, so they need no DNS during an outage of the control plane.
                 .env("POD_IP", Env.Self.ADDRESS)
                 .env(Patroni.SCOPE, Patroni.scope(settings.name()))
                 .env("PATRONICTL_CONFIG_FILE", PostgreSqlConfig.RUN + "/patroni.yml")
                 .env("PGDATA", Patroni.VOLUME + "/data")
                 .env("PGUSER", PostgreSqlConfig.SUPERUSER)
-                // Patroni answers during a recovery or a copy, but not before it has reached its store.
+                // Patroni responds during recovery or a base backup, but not before it has reached its DCS.
                 .startup(alive.every(5).failures(180))
-                // A replica is ready while it streams. The failures outlast a failover, so reads go on meanwhile.
+                // A standby is ready while it streams. The threshold outlasts a failover, so reads continue during one.
                 .readiness(Probe.http(API, "/readiness?lag=64MB").every(5).failures(9))
                 .liveness(alive.failures(6))
                 .grace(120);
@@ -105,7 +105,7 @@ final class PostgreSqlPlanner {
     private Storage storage(Storage usual) {
         List<Storage.Scratch> scratch = new ArrayList<>(usual.scratch());
         scratch.add(Storage.Scratch.ofMemory("run", PostgreSqlConfig.RUN, "16Mi"));
-        // Parallel queries share their hash tables there, and a container has only 64 MB by itself.
+        // Parallel queries share their hash tables there, and a container has only 64 MB by default.
         scratch.add(
                 Storage.Scratch.ofMemory("shm", "/dev/shm", settings.resources().memory()));
         List<Storage.Files> files = new ArrayList<>(usual.files());
@@ -134,7 +134,7 @@ final class PostgreSqlPlanner {
         return settings.dns().certificateNames(List.of(Identity.headless(settings.name())), settings.name(), reads);
     }
 
-    /** Drivers ask whether they have reached the primary, so no pool keeps a connection to a former one. */
+    /** Drivers verify that they have reached the primary, so no pool connects to a former one. */
     ClientNeeds clientNeeds() {
         Map<String, ClientNeeds.User> users = new TreeMap<>();
         config.passwords().forEach((role, password) -> users.put(role, new ClientNeeds.User(null, password)));
@@ -160,7 +160,7 @@ final class PostgreSqlPlanner {
                         addresses(settings.dns().service(reads) + port, "any", "any", null)));
     }
 
-    /** Without a limit, libpq waits for a dead node as long as the kernel does. */
+    /** Without a timeout, libpq waits for a dead node until the kernel gives up. */
     private SqlAddresses addresses(String hosts, String jdbc, String libpq, @Nullable SqlAddresses forReads) {
         String verify = tls == null ? "" : "&sslmode=verify-full";
         return new SqlAddresses(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks a member of a stack for its free connections, and for commits that wait. Other images may want a password. */
+/** Queries a stack's member for free connection slots and blocked commits. Other deployments may require a password. */
 final class PostgreSqlSessions {
     private static final Pattern ROW = Pattern.compile("(?m)^sessions\\|(-?\\d+)\\|(\\d+)$");
 
@@ -22,7 +22,7 @@ final class PostgreSqlSessions {
             return List.of();
         }
         String query = Template.load("postgresql/sessions.sql").fill().strip().replaceAll("\\s+", " ");
-        // A server that is down is Patroni's to report.
+        // PatroniHealth reports a server that is down.
         return List.of(Health.of(
                 server.text("name"),
                 List.of("psql", "-XAtc", query),
@@ -39,7 +39,7 @@ final class PostgreSqlSessions {
                     "psql", "-c", "SELECT usename, state, count(*) FROM pg_stat_activity GROUP BY 1, 2"));
         }
         if (hasRow && Long.parseLong(row.group(2)) > 0) {
-            facts.add(Fact.problem("commits wait for a synchronous replica, and none streams")
+            facts.add(Fact.problem("commits wait for a synchronous standby, but none is streaming")
                     .next("patronictl", "list"));
         }
         return facts;

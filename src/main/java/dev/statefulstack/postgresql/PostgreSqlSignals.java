@@ -22,8 +22,8 @@ final class PostgreSqlSignals {
                             2,
                             "sum(patroni_primary{$own}) == 0",
                             "No member is the primary.",
-                            "Clients cannot write. Patroni needs the store of its lock, and a replica that is not "
-                                    + "far behind.")
+                            "Clients cannot write. To fail over, Patroni needs its DCS (the Kubernetes API or etcd) and a "
+                                    + "standby with little replication lag.")
                     .exceptIfUnread(),
             Alert.warning(
                             "ReplicaBehind",
@@ -32,7 +32,7 @@ final class PostgreSqlSignals {
                                     + "scalar(max(patroni_xlog_location{$own})) - (patroni_xlog_replayed_location{$own} > 0)"
                                     + " > 64 * 2^20",
                             "{{ $labels.pod }} does not stream from the primary, or is more than 64 MB behind.",
-                            "Its data is old, and a failover to it takes long or loses commits.")
+                            "It serves stale data, and a failover to it is slow or loses commits.")
                     .exceptInUpdates(),
             Alert.warning(
                     "ConnectionsNearlyUsed",
@@ -40,14 +40,14 @@ final class PostgreSqlSignals {
                     "sum by (pod) (pg_stat_database_numbackends{$own}) / max by (pod) "
                             + "(pg_settings_max_connections{$own}) > 0.8",
                     "More than 80% of max_connections are in use.",
-                    "At the limit, new clients get errors. Make the pools of the applications smaller."),
+                    "At the limit, new connections are rejected. Shrink the applications' connection pools."),
             Alert.warning(
                     "LoginFails",
                     10,
                     "pg_up{$own} == 0",
                     "The exporter {{ $labels.pod }} cannot log in.",
-                    "Clients may get no connection either. If the password of postgres has changed, delete"
-                            + " this pod. No line of .hba(...) may keep postgres out."));
+                    "Clients may be unable to connect too. If the password of postgres was rotated, delete"
+                            + " this pod. Check that no .hba(...) line rejects postgres."));
 
     private static final List<Panel> PANELS = List.of(
             Panel.ofPods("Primary", Unit.NUMBER, "patroni_primary{$own}"),
@@ -93,12 +93,12 @@ final class PostgreSqlSignals {
     private static final String IMAGE = "quay.io/prometheuscommunity/postgres-exporter:v0.19.1";
     private static final String PASSWORD = "/etc/exporter/password";
 
-    /** The message SSLRequest, and the server's yes. Its length is 9, not 8: the prober adds a line break (tried). */
+    /** The SSLRequest message and the server's consent. Its length field is 9, not 8, because the prober appends a line break. */
     private static final String BEFORE_TLS = "{send: !!binary AAAACQTSFi8=}, {expect_bytes: S}";
 
     private PostgreSqlSignals() {}
 
-    /** One exporter asks the primary. Where no Service leads to it, each member has one. */
+    /** One exporter queries the primary. If there is no Service for the primary, each member gets an exporter. */
     static Signals of(Settings settings) {
         List<Exporter> exporters = new ArrayList<>();
         if (settings.options().find(PostgreSqlStack.ETCD) == null) {
@@ -120,7 +120,7 @@ final class PostgreSqlSignals {
                         "DATA_SOURCE_URI",
                         host + ":" + Patroni.SQL_PORT + "/postgres?connect_timeout=3&sslmode=" + mode),
                 Env.of("DATA_SOURCE_USER", PostgreSqlConfig.SUPERUSER),
-                // From a file it drops a line break at the end, as the members do.
+                // The exporter strips a trailing line break from a file, as the members do.
                 Env.of("DATA_SOURCE_PASS_FILE", PASSWORD));
         Storage.Files file =
                 new Storage.Files("password", PASSWORD, Storage.Files.Source.SECRET, password.secret(), password.key());

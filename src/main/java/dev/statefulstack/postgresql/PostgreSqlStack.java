@@ -25,10 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * PostgreSQL with a primary, replicas, and failover by Patroni. Services, rights and the settings for memory and disk are
- * computed.
+ * A PostgreSQL cluster with one primary, streaming standbys and automatic failover by Patroni. The stack generates the Services
+ * and RBAC permissions, and derives the memory and WAL parameters from the pod's resources.
  *
- * <p>It needs a Secret with the passwords of the superuser and of replication.
+ * <p>It needs an existing Secret with the superuser password and the replication password.
  */
 @CheckReturnValue
 public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
@@ -42,7 +42,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     static final Option<ClientView> ETCD = Option.of("leaderIn");
 
     private static final String OF_SUPERUSER = "the password of the superuser postgres";
-    private static final String OF_REPLICATION = "the password with which replicas log in";
+    private static final String OF_REPLICATION = "the replication password";
 
     private PostgreSqlStack(Options options) {
         super(Patroni.SPEC, withSecrets(options));
@@ -61,14 +61,14 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
                                 secret, chart == null ? "replication-password" : chart.replicationKey, OF_REPLICATION));
     }
 
-    /** A cluster called {@code name}, which is also the name of its StatefulSet and of the primary's Service. */
+    /** Creates a cluster named {@code name}, which is also the name of its StatefulSet and of the primary's Service. */
     public static PostgreSqlStack named(String name) {
         return new PostgreSqlStack(options(name, Patroni.SPEC.defaultImage(), "10Gi", "500m", "2Gi"));
     }
 
     /**
-     * Adds a database and the role that owns it, with the password in a key of a Secret. The primary creates what is missing,
-     * and never drops anything.
+     * Adds a database and its owner role, whose password is read from a Secret key. The primary creates missing databases and
+     * roles, and never drops any.
      */
     public PostgreSqlStack database(String name, String owner, String secret, String key) {
         Env.SecretKey password = Env.SecretKey.of(secret, key, "the password of the role " + owner);
@@ -81,27 +81,30 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
                 key);
     }
 
-    /** Sets the password of {@code postgres}. Default: the key {@code password} of the Secret with the stack's name. */
+    /**
+     * Reads the password of the superuser {@code postgres} from a Secret key. Default: the key {@code password} of the Secret named
+     * after the stack.
+     */
     public PostgreSqlStack superuserPassword(String secret, String key) {
         return record(SUPERUSER, Env.SecretKey.of(secret, key, OF_SUPERUSER), secret, key);
     }
 
     /**
-     * Sets the password of {@code standby}, the role of the replicas. Default: the key {@code replication-password} of the
-     * Secret with the stack's name.
+     * Reads the password of the replication role {@code standby} from a Secret key. Default: the key {@code replication-password}
+     * of the Secret named after the stack.
      */
     public PostgreSqlStack replicationPassword(String secret, String key) {
         return record(REPLICATION, Env.SecretKey.of(secret, key, OF_REPLICATION), secret, key);
     }
 
-    /** Sets a parameter of {@code postgresql.conf}, or replaces a computed or an earlier one. Write the value without quotes. */
+    /** Sets a {@code postgresql.conf} parameter, overriding a computed or earlier value. Write the value without quotes. */
     public PostgreSqlStack config(String key, String value) {
         return put(CONFIG, entry(key, value), key, value);
     }
 
     /**
-     * Adds a line to {@code pg_hba.conf}: after those that members need, and before the last one, which lets every role in
-     * with its password.
+     * Adds a client authentication rule to {@code pg_hba.conf}. It comes after the rules that the members need, and before the
+     * final rule, which allows every role with password authentication.
      *
      * @param line such as {@code host all reports all reject}
      */
@@ -125,27 +128,27 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     }
 
     /**
-     * Encrypts the traffic of clients and replicas, and refuses connections without TLS. Servers load a renewed certificate
+     * Enables TLS for client and replication traffic, and rejects connections without TLS. Servers reload a renewed certificate
      * without a restart.
      *
-     * @param secret an existing one of type {@code kubernetes.io/tls}, for the {@link #certificateNames}
+     * @param secret an existing Secret of type {@code kubernetes.io/tls} whose certificate covers the {@link #certificateNames}
      */
     public PostgreSqlStack tls(String secret) {
         return record(TLS, Env.SecretKey.of(secret, "tls.crt"), secret);
     }
 
     /**
-     * Lets cert-manager make and renew the certificate of {@link #tls}. It replaces what the Secret holds.
+     * Uses cert-manager to issue and renew the certificate of {@link #tls}. It overwrites the Secret's contents.
      *
-     * @param issuer of an authority of your own, since public ones sign no names of a cluster
+     * @param issuer a private CA, because public CAs do not sign cluster-internal names
      */
     public PostgreSqlStack certificateFrom(Issuer issuer) {
         return issuer(issuer);
     }
 
     /**
-     * Keeps the leader lock in an etcd, so the pods need no Role and no token. There is no Service for the primary then:
-     * drivers find it among all members. Default: in ConfigMaps.
+     * Uses etcd as Patroni's DCS, which holds the leader lock, so the pods need no Role and no ServiceAccount token. There is then
+     * no Service for the primary: drivers find it among all members. Default: ConfigMaps.
      *
      * @param etcd the {@code clientView()} of an etcd stack
      */
@@ -154,17 +157,17 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     }
 
     /**
-     * Goes on with the volumes of a release of Bitnami's chart {@code postgresql} or {@code postgresql-ha}, after a stop. The
-     * stack is called like the StatefulSet with the primary, and the {@link #image} has the major version that runs now.
+     * Migrates from a release of Bitnami's {@code postgresql} or {@code postgresql-ha} chart by reusing its volumes, with downtime.
+     * Name the stack after the primary's StatefulSet, and set {@link #image} to the major version that is running.
      *
-     * <p>User and Secret are those of the chart then. No member founds an empty cluster.
+     * <p>The stack keeps the chart's user id and Secret. No member initializes an empty cluster.
      */
     public PostgreSqlStack takesOver(BitnamiRelease release) {
         return takeOver(release);
     }
 
     /**
-     * The DNS names that the certificate of {@link #tls} needs: a wildcard for all members, and both Services.
+     * Returns the DNS names that the certificate of {@link #tls} must cover: a wildcard for all members, and both Services.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -206,7 +209,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
         return BitnamiChart.names(release);
     }
 
-    /** The store of the lock has the majority. */
+    /** Returns false: Patroni's DCS elects the primary, so the members need no quorum. */
     @Override
     protected boolean votes() {
         return false;
@@ -219,8 +222,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
 
     @Override
     protected String otherImage(String last) {
-        return "the image needs Patroni too: write " + Patroni.SPEC.defaultImage()
-                + ", or build one whose name ends in /patroni, as the page of PostgreSQL shows";
+        return "the image must include Patroni: write " + Patroni.SPEC.defaultImage()
+                + ", or build an image whose name ends in /patroni, as the PostgreSQL page shows";
     }
 
     @Override
