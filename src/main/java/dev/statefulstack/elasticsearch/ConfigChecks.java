@@ -11,30 +11,30 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with settings of the server. */
+/** Checks the node settings in a stack's options. */
 final class ConfigChecks extends ChecksBase {
     private static final Rule COMPUTED = Rule.fatal(
             "es-config-computed",
-            "it must agree with names, ports and numbers elsewhere in the manifests",
+            "it must match names, ports and counts elsewhere in the manifests",
             "statefulstack");
     private static final Rule CONFIG_KEY = Rule.fatal(
             "es-config-key-illegal",
-            "the image reads a variable as a setting only if its name is in lower case and contains a dot",
+            "the image treats an environment variable as a setting only if its name is in lower case and contains a dot",
             "elastic/elasticsearch common/cli/EnvironmentAwareCommand.java");
     private static final Rule CONFIG_VALUE = Rule.fatal(
             "es-config-value-illegal",
-            "the server reads each variable as a line of YAML, and does not start if it cannot parse one",
+            "the server parses each variable as a line of YAML, and does not start if one is invalid",
             "elastic/elasticsearch InternalSettingsPreparer.loadOverrides; tried on 8.19.10");
     private static final Rule SECURE_SETTING = Rule.fatal(
             "es-secure-setting-illegal",
-            "the keystore refuses the name, and the pod does not start",
+            "the keystore rejects the name, and the pod does not start",
             "elastic/elasticsearch KeyStoreWrapper.validateSettingName");
     private static final Rule CLUSTER_NAME = Rule.fatal(
             "es-cluster-name-illegal",
-            "a cluster name is a text without ':', which separates clusters in queries",
+            "a cluster name must be a string without ':', which separates cluster and index in cross-cluster search",
             "elastic/elasticsearch ClusterName");
 
-    /** Null where it is not known. */
+    /** Null if unknown. */
     private final @Nullable Version version;
 
     ConfigChecks(Settings settings, Report report) {
@@ -59,7 +59,7 @@ final class ConfigChecks extends ChecksBase {
                 add(
                         CLUSTER_NAME,
                         setting,
-                        "'" + name + "' is not a valid name of a cluster",
+                        "'" + name + "' is not a valid cluster name",
                         "call .clusterName(\"search\")");
             } else if (misreading != null) {
                 add(CLUSTER_NAME, setting, "'" + name + "': " + misreading, "use letters, digits and dashes");
@@ -76,7 +76,7 @@ final class ConfigChecks extends ChecksBase {
                 add(
                         CONFIG_KEY,
                         setting,
-                        "'" + line.key() + "' is not a key that a variable can carry",
+                        "'" + line.key() + "' cannot be passed as an environment variable",
                         "use lower-case letters, digits, dashes and underscores, with a dot between them, such as"
                                 + " indices.memory.index_buffer_size");
             }
@@ -90,10 +90,10 @@ final class ConfigChecks extends ChecksBase {
     }
 
     /**
-     * Looks at one setting.
+     * Checks one setting.
      *
-     * @param key null where the variable is none
-     * @param value null where it is not known
+     * @param key null if the variable is not a setting
+     * @param value null if unknown
      */
     private void setting(
             Setting<?> setting, String name, @Nullable String key, @Nullable String value, @Nullable String instead) {
@@ -104,13 +104,13 @@ final class ConfigChecks extends ChecksBase {
             return;
         }
         if (ElasticsearchConfig.isZen(key)) {
-            add(ElasticsearchRules.ZEN, setting, name + " belongs to version 7 and older", "leave the call out");
+            add(ElasticsearchRules.ZEN, setting, name + " belongs to version 7 and older", "remove the call");
         } else if (ElasticsearchConfig.isOfIndices(key)) {
             add(
                     ElasticsearchRules.OF_INDICES,
                     setting,
-                    name + " is a setting of indices",
-                    "put it into an index template once the cluster runs");
+                    name + " is an index setting",
+                    "put it in an index template once the cluster is running");
         } else if (instead == null) {
             add(setting, ElasticsearchConfig.known().remark(key, name, version));
             add(setting, ElasticsearchConfig.type(key, name, value, version));
@@ -121,26 +121,26 @@ final class ConfigChecks extends ChecksBase {
             if (ElasticsearchConfig.locksMemory(key, value) && Topology.isSingleNode(settings)) {
                 unread(
                         setting,
-                        "the container may not lock memory, which a single node only logs",
-                        "leave the call out");
+                        "the container cannot lock memory; a single node only logs the failure",
+                        "remove the call");
             } else if (ElasticsearchConfig.locksMemory(key, value)) {
                 add(
                         ElasticsearchRules.MEMORY_LOCK,
                         setting,
                         name + " is " + value,
-                        "leave the call out; nodes of Kubernetes have no swap to lock memory against");
+                        "remove the call; Kubernetes nodes have no swap, so the lock is not needed");
             } else if (ElasticsearchConfig.isNothing(value)) {
                 add(
                         ElasticsearchRules.EMPTY,
                         setting,
                         "the value of " + name + " is '" + value + "', which means null in YAML",
-                        "leave the call out to keep the server's default, or write \"[]\" for an empty list");
+                        "remove the call to keep the server's default, or write \"[]\" for an empty list");
             } else if (misreading != null) {
                 add(
                         CONFIG_VALUE,
                         setting,
                         (Redactor.isSecret(key, value) ? "the value" : "'" + value + "'") + ": " + misreading,
-                        "put the value into single quotes, such as \"'*'\"");
+                        "put the value in single quotes, such as \"'*'\"");
             }
         }
     }
@@ -157,8 +157,8 @@ final class ConfigChecks extends ChecksBase {
                 add(
                         SECURE_SETTING,
                         setting,
-                        "'" + name + "' is not a valid name of a secure setting",
-                        "write one such as s3.client.default.secret_key");
+                        "'" + name + "' is not a valid name for a secure setting",
+                        "write a name such as s3.client.default.secret_key");
             } else {
                 add(setting, ElasticsearchConfig.known().remark(name, name, version));
             }

@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Whether members find each other and found one cluster. */
+/** Checks that nodes discover each other and bootstrap a single cluster. */
 final class DiscoveryCheck implements Check {
     private static final Rule SEEDS = Rule.error(
             "es-seed-hosts-not-headless",
-            "members become ready only when there is a master, and other Services publish only ready members:"
+            "nodes become ready only after a master is elected, but a normal Service publishes only ready pods:"
                     + " 'master not discovered'",
             "elastic/elasticsearch discovery/SeedHostsResolver.java; elastic/helm-charts issues 179, 341;"
                     + " helm/charts issue 4151");
     private static final Rule SEEDS_DATA = Rule.error(
             "es-seed-hosts-data-only",
-            "seed hosts without the master role do not help members to find a master",
+            "discovery needs master-eligible seed hosts",
             "elastic/elasticsearch discovery/HandshakingTransportAddressConnector.java");
     private static final Rule JOINER = Rule.error(
             "es-initial-masters-on-joiner",
-            "only masters bootstrap a cluster; a member that joins must not have the list",
+            "only master-eligible nodes bootstrap a cluster; other nodes must not have this setting",
             "elastic/elasticsearch cluster/coordination/ClusterBootstrapService.java; Elastic documentation:"
                     + " cluster.initial_master_nodes");
     private static final Rule SINGLE_NODE = Rule.error(
@@ -36,27 +36,27 @@ final class DiscoveryCheck implements Check {
             "elastic/elasticsearch cluster/coordination/ClusterBootstrapService.java");
     private static final Rule NODE_NAME = Rule.error(
             "es-node-name-shared",
-            "the names would not match those of the initial masters, and members would have the same name",
+            "all nodes would have the same name, and it would not match the list of initial master nodes",
             "elastic/elasticsearch cluster/coordination/ClusterBootstrapService.java; statefulstack");
     private static final Rule ORDERED = Rule.error(
                     "es-ordered-ready",
-                    "the first member becomes ready only when a master is elected, and the members that it needs"
+                    "the first node becomes ready only after a master is elected, but the nodes that it needs"
                             + " for the election start only after it is ready",
                     "elastic/elasticsearch cluster/coordination/ClusterBootstrapService.java; elastic/helm-charts"
                             + " elasticsearch: Parallel")
             .replacing("ordered-ready-mutual-readiness");
     private static final Rule CLUSTER_NAME = Rule.error(
             "es-cluster-name-differs",
-            "members with another name never join",
+            "nodes with different cluster names never join each other",
             "elastic/elasticsearch discovery/HandshakingTransportAddressConnector.java");
     private static final Rule COMPONENT = Rule.error(
             "es-component-missing-in-selector",
-            "the headless Service of one set would also publish the pods of another one, so not all seed hosts"
-                    + " would be masters",
+            "the headless Service of one StatefulSet would also publish the pods of another, so not all seed hosts"
+                    + " would be master-eligible",
             "statefulstack");
     private static final Rule CLIENT = Rule.warning(
             "es-client-selects-masters",
-            "searches and bulk requests would run on the masters and slow down their own work",
+            "searches and bulk requests would run on the dedicated masters and slow down cluster state updates",
             "statefulstack");
 
     @Override
@@ -79,8 +79,8 @@ final class DiscoveryCheck implements Check {
             server.report(
                     server.as(NODE_NAME),
                     "env node.name",
-                    server.set().replicas() + " members would all be called " + name,
-                    "take it from the field metadata.name");
+                    server.set().replicas() + " nodes would all be named " + name,
+                    "set it from the field metadata.name");
         }
     }
 
@@ -92,25 +92,25 @@ final class DiscoveryCheck implements Check {
                 && server.set().replicas() > 1
                 && !server.set().isReadyAtOnce()
                 && !policy.equals("Parallel")
-                // Its port for clients opens after 30 seconds, also without a cluster manager.
+                // OpenSearch opens its HTTP port after 30 seconds, even without a cluster manager.
                 && (server.waitsForOthers() || !server.isOpenSearch())) {
             server.reportSet(
                     server.stopped(ORDERED),
                     "spec.podManagementPolicy",
-                    "podManagementPolicy is '" + policy + "', and "
+                    "podManagementPolicy is '" + policy + "', but "
                             + server.set().replicas() + " " + server.product().master() + "s need each other",
                     "use Parallel");
         }
     }
 
-    /** What shows only when the documents are seen together. */
+    /** The checks that need several documents. */
     private record Cluster(List<Document> documents, List<Server> servers) {
         void seeds(Server server) {
             if (server.isAlone()) {
                 return;
             }
             if (server.isOpenSearch() && server.set().replicas() == 1 && server.isMaster()) {
-                // It finds itself.
+                // A single node discovers itself.
                 return;
             }
             if (server.hasNoSeeds() && (server.set().replicas() > 1 || server.enforcesBootstrapChecks())) {
@@ -138,14 +138,14 @@ final class DiscoveryCheck implements Check {
                 found(
                         server,
                         hiding(server),
-                        seed + " is one address for one member that is ready, chosen at random",
+                        seed + " resolves to a cluster IP, which leads to one random ready node",
                         headless(server));
             } else if (!Nodes.text(service.root(), "spec", "publishNotReadyAddresses")
                     .equals("true")) {
                 found(
                         server,
                         hiding(server),
-                        seed + " hides members that are not ready",
+                        seed + " hides nodes that are not ready",
                         "set publishNotReadyAddresses: true on the Service " + service.name());
             } else if (!selectsMaster(service)) {
                 found(
@@ -157,15 +157,15 @@ final class DiscoveryCheck implements Check {
         }
 
         private static String headless(Server server) {
-            return "name the headless Service of the " + server.product().master() + "s";
+            return "use the headless Service of the " + server.product().master() + "s";
         }
 
-        /** Members that are ready without each other find each other then. */
+        /** Nodes that become ready on their own are published after that, and then discover each other. */
         private static Rule hiding(Server server) {
             return server.waitsForOthers() ? server.stopped(SEEDS) : server.as(SEEDS);
         }
 
-        /** In other people's manifests the masters may be elsewhere, such as in a release of their own. */
+        /** In third-party manifests, the masters may be defined elsewhere, such as in a separate release. */
         private void unknown(Server server, String seed) {
             List<String> known = new ArrayList<>();
             for (Document service : services(server)) {
@@ -192,7 +192,7 @@ final class DiscoveryCheck implements Check {
             if (elsewhere != null) {
                 return elsewhere;
             }
-            // One that is named with a namespace without it is looked at here; peer-wrong-namespace says the rest.
+            // If the seed names the wrong namespace, check the local Service; peer-wrong-namespace reports the namespace.
             Document first = document("Service", server.set().namespace(), labels[0]);
             return first != null || labels.length < 2
                     ? first
@@ -219,16 +219,16 @@ final class DiscoveryCheck implements Check {
                         server.stopped(SINGLE_NODE),
                         "env " + setting,
                         "discovery.type is single-node",
-                        "leave one of the two out");
+                        "remove one of the two settings");
             }
             if (!server.isMaster()) {
                 server.report(
                         server.as(JOINER),
                         "env " + setting,
-                        "members without the role "
-                                + server.product().masterRoles().get(0) + " have the list; their roles are "
+                        "nodes without the role "
+                                + server.product().masterRoles().get(0) + " have this setting; their roles are "
                                 + server.value("node.roles"),
-                        "leave it to the " + server.product().master() + "s");
+                        "set it only on the " + server.product().master() + "s");
             }
             String literal = Server.literal(variable);
             Document owner = server.set().document();
@@ -257,7 +257,7 @@ final class DiscoveryCheck implements Check {
                                     : server.as(ElasticsearchRules.INITIAL_UNKNOWN),
                             path,
                             "'" + name + "' is not a " + server.product().master() + " in these manifests",
-                            "use names of pods such as " + nameOfMaster() + ", without a domain");
+                            "use pod names such as " + nameOfMaster() + ", without a domain");
                 }
             }
         }
@@ -280,7 +280,7 @@ final class DiscoveryCheck implements Check {
             return "es-0";
         }
 
-        /** Members with the same seeds mean the same cluster. */
+        /** Nodes with the same seed hosts are meant to form one cluster. */
         void clusterName(Server server) {
             String name = server.value("cluster.name");
             for (Server other : servers) {
@@ -294,9 +294,9 @@ final class DiscoveryCheck implements Check {
                     server.report(
                             server.as(CLUSTER_NAME),
                             "env cluster.name",
-                            "cluster.name is " + name + ", and that of "
+                            "cluster.name is " + name + ", but that of "
                                     + other.set().name() + " is " + otherName,
-                            "use the same name in all sets");
+                            "use the same name in all StatefulSets");
                 }
             }
         }
@@ -312,7 +312,7 @@ final class DiscoveryCheck implements Check {
                                     "spec.selector",
                                     "the Service also selects the pods of "
                                             + other.set().name(),
-                                    "add the label that tells " + server.set().name() + " from it");
+                                    "add a label to the selector that only the pods of " + server.set().name() + " have");
                         }
                     }
                 } else if (server.isDedicatedMaster() && selects(service, server)) {
@@ -322,7 +322,7 @@ final class DiscoveryCheck implements Check {
                             "the client Service selects the dedicated "
                                     + server.product().master() + "s of "
                                     + server.set().name(),
-                            "select the members that hold data");
+                            "select the data nodes");
                 }
             }
         }

@@ -11,9 +11,9 @@ import dev.statefulstack.system.SystemSpec;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
-/** What is true of Elasticsearch's members, with the official image from version 8 on. */
+/** The system spec of Elasticsearch 8 and newer with the official image. */
 public final class Elasticsearch {
-    /** Rules for stacks and for anybody's manifests; loaded when the first of them is needed. */
+    /** The checks of generated and third-party manifests; loaded on first use. */
     private static final class Rules {
         static final List<Check> ALL =
                 List.of(new DiscoveryCheck(), new SettingsCheck(), new PodCheck(), new HeapCheck());
@@ -31,29 +31,29 @@ public final class Elasticsearch {
                     // elastic/elasticsearch BootstrapChecks.MaxMapCountCheck.
                     new Ending(
                             "max virtual memory areas vm.max_map_count",
-                            "the machine allows too few memory maps. Let an administrator set"
-                                    + " vm.max_map_count=1048576 on the nodes, or do it in a privileged init"
-                                    + " container with sysctl -w. Without these rights, set node.store.allow_mmap to"
+                            "the Kubernetes node allows too few memory maps. Have an administrator set"
+                                    + " vm.max_map_count=1048576 on the Kubernetes nodes, or set it in a privileged init"
+                                    + " container with sysctl -w. If neither is possible, set node.store.allow_mmap to"
                                     + " false, which is slower"),
                     // elastic/elasticsearch NodeEnvironment; 8.3.1 on Kubernetes.
                     new Ending(
                             "failed to obtain node locks",
-                            "the server's user 1000 may not write to the volume, or another pod uses it. Set"
+                            "the server's user 1000 cannot write to the volume, or another pod uses it. Set"
                                     + " fsGroup: 1000 in the pod's securityContext (hostPath and NFS need chown in"
-                                    + " an init container), and give each pod its own claim by volumeClaimTemplates"),
+                                    + " an init container), and give each pod its own PVC with volumeClaimTemplates"),
                     // elastic/elasticsearch NodeMetadata.verifyUpgradeToCurrentVersion.
                     new Ending(
                             "grade a node from version",
-                            "this image cannot read data of the version that stands first in the message. Set the"
-                                    + " old image again. Up, go to the version that the message names first, on all"
-                                    + " pods; down, there is no way: restore an older snapshot into an empty cluster"),
+                            "this image cannot read data of the first version in the message. Roll back to the"
+                                    + " old image. To upgrade, first move all pods to the intermediate version that the message"
+                                    + " names. Downgrades are not supported: restore an older snapshot into an empty cluster"),
                     // elastic/elasticsearch TransportTLSBootstrapCheck.
                     new Ending(
                             "Transport SSL must be enabled if security is enabled",
-                            "members of a cluster with passwords must talk by TLS. Set"
+                            "with security enabled, nodes must use TLS between each other. Set"
                                     + " xpack.security.transport.ssl.enabled=true and mount certificates for it."
-                                    + " Only where nobody else reaches the cluster: xpack.security.enabled=false,"
-                                    + " which also removes the passwords"))
+                                    + " Only if no untrusted client can reach the cluster: set xpack.security.enabled=false,"
+                                    + " which also disables authentication"))
             .beginning(
                     ".insecure()",
                     ".tls(\"elasticsearch-tls\")",

@@ -10,7 +10,7 @@ import dev.statefulstack.stack.ImageVersions;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 
-/** Looks for what is wrong with a cluster's options. */
+/** Checks the options of an Elasticsearch stack. */
 final class ElasticsearchChecks extends ChecksBase {
     private static final Rule IMAGE_UNKNOWN = Rule.fatal(
             "es-image-unknown",
@@ -23,24 +23,24 @@ final class ElasticsearchChecks extends ChecksBase {
                     + " testcontainers/testcontainers-python issue 228");
     private static final Rule VERSION_UNTESTED = Rule.warning(
             "es-version-untested",
-            "settings and checks of servers change between versions",
+            "settings and bootstrap checks change between versions",
             "elastic/elasticsearch and elastic/dockerfiles, read up to " + ElasticsearchImage.RELEASES.newest());
     private static final Rule READINESS_WEAK = Rule.warning(
             "es-readiness-without-master",
-            "readiness.port exists from 8.2 on; before, probes can only use HTTP, which also opens without a master"
+            "readiness.port exists since 8.2; older versions can only be probed by HTTP, which also opens without a master"
                     + " after 30 s",
             "elastic/elasticsearch readiness/ReadinessService.java, node/Node.java");
     private static final Rule PASSWORD_MISSING = Rule.info(
             "es-password-missing",
-            "the cluster forms, but nobody can log in until elasticsearch-reset-password has run in a pod",
+            "the cluster forms, but no client can authenticate until you run elasticsearch-reset-password in a pod",
             "elastic/dockerfiles elasticsearch/bin/docker-entrypoint.sh");
     private static final Rule EXPORTER_LOCKED_OUT = Rule.fatal(
             "es-monitoring-without-password",
-            "the cluster tells its metrics only to a user",
+            "the cluster serves metrics only to authenticated users",
             "prometheus-community/elasticsearch_exporter README.md");
     private static final Rule PASSWORD_WITHOUT_TLS = Rule.error(
             "es-password-without-tls",
-            "without security, nobody is asked for a password",
+            "with security disabled, clients are not authenticated",
             "Elastic documentation: xpack.security.enabled");
 
     private static final ImageVersions VERSIONS = new ImageVersions(
@@ -69,10 +69,10 @@ final class ElasticsearchChecks extends ChecksBase {
                 report,
                 version,
                 ElasticsearchImage.FIRST,
-                image == null ? unrecognised(text) : "no version of Elasticsearch can be read from " + image,
+                image == null ? unrecognised(text) : "no Elasticsearch version can be read from " + image,
                 "call .image(\"" + text + "\", ElasticsearchImage.official(\"" + ElasticsearchImage.RELEASES.newest()
-                        + "\")) with the version that it holds,"
-                        + " if it behaves like the official one; else use "
+                        + "\")) with the version that it contains,"
+                        + " if it is compatible with the official image; otherwise use "
                         + ElasticsearchImage.RELEASES.defaultImage());
         if (version != null
                 && version.isAtLeast(ElasticsearchImage.FIRST)
@@ -88,7 +88,7 @@ final class ElasticsearchChecks extends ChecksBase {
     private static String unrecognised(String text) {
         ImageReference image = ImageReference.parse(text);
         if (image != null && ElasticsearchImage.isNamedLikeIt(image) && image.isBitnami()) {
-            return "'" + text + "' is Bitnami's, which has variables and directories of its own";
+            return "'" + text + "' is Bitnami's image, which uses different variables and directories";
         }
         return "'" + text + "' is not recognised: its path does not end in /elasticsearch, or it has no tag";
     }
@@ -100,7 +100,7 @@ final class ElasticsearchChecks extends ChecksBase {
             unread(
                     settings.options().explicit(ElasticsearchOptions.MONITORING_PASSWORD),
                     "with .insecure(), the exporter does not authenticate",
-                    "call .tls(secret), or leave the call out");
+                    "call .tls(secret), or remove the call");
         }
         if (setting == null) {
             add(
@@ -109,7 +109,7 @@ final class ElasticsearchChecks extends ChecksBase {
                     "neither .tls(secret) nor .insecure() was called",
                     "call .tls(\"" + settings.name() + "-tls\") with a Secret that holds tls.crt, tls.key and"
                             + " ca.crt, or"
-                            + " .insecure() where only trusted pods reach it");
+                            + " .insecure() if only trusted pods can reach the cluster");
         } else if (setting.value() instanceof ElasticsearchOptions.Tls tls) {
             objectName(setting, tls.secret());
             if (password == null
@@ -133,7 +133,7 @@ final class ElasticsearchChecks extends ChecksBase {
                     PASSWORD_WITHOUT_TLS,
                     password,
                     "the stack is insecure, so the password protects nothing",
-                    "call .tls(secret), or leave the password out");
+                    "call .tls(secret), or remove the password");
         }
     }
 }

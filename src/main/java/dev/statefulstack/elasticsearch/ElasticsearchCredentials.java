@@ -13,7 +13,7 @@ final class ElasticsearchCredentials {
     /** Source: Elastic documentation: elasticsearch-setup-passwords, elasticsearch-reset-password. */
     private static final Credential PASSWORD = Credential.initialPassword(
             "ELASTIC_PASSWORD|ELASTICSEARCH_PASSWORD",
-            "The command asks for the new password twice. Elasticsearch 7 does not have it: there, use the API for changing passwords.",
+            "The command prompts for the new password twice. Elasticsearch 7 lacks this command: use the change password API there.",
             "elasticsearch-reset-password",
             "--interactive",
             "--username",
@@ -22,8 +22,8 @@ final class ElasticsearchCredentials {
     /** Source: opensearch-project/security SecuritySettingsConfigurer.java, AccountApiAction.java. */
     private static final Credential OPENSEARCH_PASSWORD = Credential.initialPassword(
             "OPENSEARCH_INITIAL_ADMIN_PASSWORD",
-            "keep the old password. To change it, write its hash, which plugins/opensearch-security/tools/hash.sh makes, into"
-                    + " internal_users.yml, load the file with securityadmin.sh, and change the Secret then");
+            "keep the old password. To rotate it, generate its hash with plugins/opensearch-security/tools/hash.sh, write it to"
+                    + " internal_users.yml, load the file with securityadmin.sh, and then update the Secret");
 
     private static final String MONITORING_USER = "remote_monitoring_user";
 

@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an image does with its environment, for images that cannot be recognised by their name.
+ * Declares which image a custom image is compatible with, if the stack cannot recognise it by its name.
  *
  * <pre>
  * {@code .image("registry.example.com/base/search@sha256:...", ElasticsearchImage.official("9.2.4"))
  * }</pre>
  */
 public final class ElasticsearchImage {
-    /** Their settings were read from the jars. Source of the ways: elastic/docs-content deploy-manage/upgrade.md. */
+    /** Their settings were read from the jars. Source of the upgrade paths: elastic/docs-content deploy-manage/upgrade.md. */
     static final Releases RELEASES = Releases.of(
                     "docker.elastic.co/elasticsearch/elasticsearch:%s", "elasticsearch", "8.0")
             .series("8.18.8", "2025-10-21")
@@ -30,13 +30,13 @@ public final class ElasticsearchImage {
             .way("8.18", "9.0")
             .way("8.19", "9.1");
 
-    /** The oldest version whose settings and security defaults the facts of this package describe. */
+    /** The oldest version whose settings and security defaults this package supports. */
     static final Version FIRST = RELEASES.first();
 
     /** The first version with {@code readiness.port}. Source: elastic/elasticsearch readiness/ReadinessService.java. */
     static final Version READINESS_PORT = Version.of(8, 2, 0);
 
-    /** The image's own user and group. The server refuses root. Source: elastic/dockerfiles elasticsearch/Dockerfile. */
+    /** The image's user and group id. The server refuses to run as root. Source: elastic/dockerfiles elasticsearch/Dockerfile. */
     static final long USER = 1000;
 
     private static final String HOME = "/usr/share/elasticsearch";
@@ -44,13 +44,13 @@ public final class ElasticsearchImage {
     /** Where the volume is mounted. */
     static final String DATA = HOME + "/data";
 
-    /** Holds the JVM's options, log4j's and the roles, so nothing may be mounted over it that lacks them. */
+    /** Holds the JVM options, the log4j configuration and the roles, so a volume mounted here must contain them too. */
     static final String CONFIG = HOME + "/config";
 
-    /** TLS files must be readable inside of the configuration. Source: Elastic documentation. */
+    /** TLS files must be inside the configuration directory. Source: Elastic documentation. */
     static final String CERTIFICATES = CONFIG + "/certs";
 
-    /** Makes the file with the settings that the server does not read from variables. */
+    /** Creates the keystore, which holds the secure settings. */
     static final String KEYSTORE_TOOL = HOME + "/bin/elasticsearch-keystore";
 
     /** Repairs the cluster state on the volume of a stopped server. */
@@ -62,14 +62,14 @@ public final class ElasticsearchImage {
      * Source: elastic/cloud-on-k8s pkg/controller/elasticsearch; elastic/elasticsearch SyncPluginsCliProvider.
      */
     static final List<Storage.Scratch> SCRATCH = List.of(
-            // The server makes its keystore here, with the first password in it.
+            // The server creates its keystore here, with the bootstrap password in it.
             new Storage.Scratch("config", CONFIG, "16Mi", true),
-            // Three garbage collection logs of 10 MB, and the reports of crashes. The others go to the console.
+            // Three garbage collection logs of 10 MB, and crash reports. The other logs go to the console.
             new Storage.Scratch("logs", HOME + "/logs", "256Mi", false),
             // Native libraries, and the databases of the geoip processor while they are unpacked.
             new Storage.Scratch("tmp", "/tmp", "1Gi", false));
 
-    /** In place of 32 files of 64 MB. Source: elastic/elasticsearch distribution/src/config/jvm.options. */
+    /** Replaces the default of 32 files of 64 MB. Source: elastic/elasticsearch distribution/src/config/jvm.options. */
     static final String GC_LOG = "-Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=" + HOME
             + "/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m";
 
@@ -80,17 +80,17 @@ public final class ElasticsearchImage {
     }
 
     /**
-     * The image behaves like {@code docker.elastic.co/elasticsearch/elasticsearch}.
+     * Declares that the image is compatible with {@code docker.elastic.co/elasticsearch/elasticsearch}.
      *
-     * @param version of Elasticsearch, such as {@code 9.2.4}
+     * @param version the Elasticsearch version in the image, such as {@code 9.2.4}
      */
     public static ElasticsearchImage official(String version) {
         return new ElasticsearchImage(version);
     }
 
     /**
-     * Recognises an image by the last segment of its path and its tag; null where it can't. Bitnami's has the same
-     * name with another contract, so that name in the path speaks against it.
+     * Recognises an image by the last segment of its path and its tag; null if it cannot. Bitnami's image has the same
+     * name but is not compatible, so it is excluded.
      */
     static @Nullable ElasticsearchImage recognise(ImageReference image) {
         boolean official = isNamedLikeIt(image) && !image.isBitnami();
@@ -101,7 +101,7 @@ public final class ElasticsearchImage {
         return image.lastSegment().equals("elasticsearch");
     }
 
-    /** Null where the version is none. */
+    /** Null if the string is not a version. */
     @Nullable
     Version version() {
         return Version.parse(String.valueOf(version));

@@ -10,7 +10,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Map;
 
-/** Which options of the stack stand for what Elasticsearch's members have in manifests that run already. */
+/** Translates existing Elasticsearch manifests into the stack's options. */
 public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
     public ElasticsearchImport() {
         super(
@@ -39,9 +39,9 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
             calls.join("masterMemory", part.memory());
             calls.join("masterStorage", part.storage());
         } else if (cluster.main().isBitnami() && part.set().name().matches(".*-(coordinating|ingest)")) {
-            // They hold nothing.
-            calls.note("the set " + part.set().name()
-                    + ": the nodes with data do its work. Delete it when its clients have moved");
+            // They hold no data.
+            calls.note("the StatefulSet " + part.set().name()
+                    + ": the data nodes take over its role. Delete it after its clients have migrated");
         } else {
             super.part(cluster, part, calls);
         }
@@ -66,7 +66,7 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
         boolean encrypted =
                 (member.env("ELASTICSEARCH_ENABLE_SECURITY") + member.env("xpack.security.enabled")).contains("true");
         if (encrypted) {
-            calls.note("TLS: .tls(secret) needs a Secret with key and certificate as PEM, for all members");
+            calls.note("TLS: .tls(secret) needs a Secret with one PEM key and certificate for all nodes");
         }
         String secret = member.set().volumes().stream()
                 .map(volume -> Nodes.text(volume, "secret", "secretName"))
@@ -83,8 +83,8 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
     }
 
     /**
-     * The chart's password is on no volume: each start puts it into the keystore of the pod, and it holds until somebody
-     * changes it through the API. Source: bitnami/containers elasticsearch, libelasticsearch.sh.
+     * The chart's password is not stored on a volume: each start writes it to the pod's keystore, and it is valid until it is
+     * changed through the API. Source: bitnami/containers elasticsearch, libelasticsearch.sh.
      */
     private static void password(Member member, Calls calls) {
         MapNode variable = member.variable("ELASTICSEARCH_PASSWORD");
@@ -95,7 +95,7 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
         for (MapNode volume : member.set().volumes()) {
             List<MapNode> sources = Nodes.maps(volume, "projected", "sources");
             if (Nodes.text(volume, "name").equals("elasticsearch-secrets") && !sources.isEmpty()) {
-                // Those behind it are of keystores.
+                // The later sources hold keystore passwords.
                 calls.add("password", Nodes.text(sources.get(0), "secret", "name"), "elasticsearch-password");
             }
         }

@@ -29,18 +29,18 @@ final class ElasticsearchOptions {
     static final Option<SecureSetting> SECURE_SETTING = Option.of("secureSetting");
     static final Option<NamedImage<ElasticsearchImage>> IMAGE = Option.of("image");
 
-    /** How traffic is protected: the last of {@code .tls(secret)} and {@code .insecure()} holds. */
+    /** How traffic is protected: the last call of {@code .tls(secret)} or {@code .insecure()} wins. */
     sealed interface Security permits Tls, Insecure {}
 
-    /** By certificates in a Secret of type {@code kubernetes.io/tls}. */
+    /** TLS with the certificate in a Secret of type {@code kubernetes.io/tls}. */
     record Tls(String secret) implements Security {}
 
-    /** Not at all. */
+    /** No encryption and no authentication. */
     enum Insecure implements Security {
         INSTANCE
     }
 
-    /** A volume's size and class; the class of the other members where it is null. */
+    /** A volume's size and StorageClass; null means the StorageClass of the data nodes. */
     record Disk(String size, @Nullable String storageClass) {}
 
     /** A setting that the server reads from its keystore only. */
@@ -51,7 +51,7 @@ final class ElasticsearchOptions {
         }
     }
 
-    /** Without their values, so that a changed value drops nothing: {@code -Dname}, {@code -Xss}, {@code -XX:Name}. */
+    /** The flags without their values, so that a changed value is not reported as a dropped flag: {@code -Dname}, {@code -Xss}. */
     private static List<String> flags(String options) {
         return Arrays.stream(options.split("\\s+"))
                 .filter(flag -> flag.startsWith("-"))

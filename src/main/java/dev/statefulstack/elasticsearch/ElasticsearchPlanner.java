@@ -30,28 +30,28 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the plan of a cluster. */
 final class ElasticsearchPlanner {
-    /** First of the range that the server tries. Nothing else listens in the pod, so it gets this one. */
+    /** The first port of the server's default range. Nothing else listens in the pod, so the server gets it. */
     static final int HTTP_PORT = 9200;
 
-    /** First of its range too, and what a seed without a port means. */
+    /** Also the first of its range, and the default port of a seed host. */
     private static final int TRANSPORT_PORT = 9300;
 
-    /** Not in use by the server otherwise; the operator of the same vendor takes it for the same. */
+    /** Otherwise unused by the server. Elastic's operator (ECK) uses the same port for readiness. */
     private static final int READINESS_PORT = 8080;
 
     private static final String TRANSPORT = "transport";
     private static final String READINESS = "readiness";
 
-    /** The key of the ConfigMap whose absence means that the cluster stands. */
+    /** The key in the bootstrap ConfigMap, which is removed once the cluster has formed. */
     static final String FOUNDERS = "initial-master-nodes";
 
-    /** Seconds that a member with data has to stop, most of them for copies of its shards. */
+    /** The grace period of a data node in seconds, mostly spent waiting for copies of its shards. */
     private static final int GRACE = 600;
 
-    /** Seconds for the server itself, which closes its indices on SIGTERM. */
+    /** The grace period of the server itself, which closes its indices on SIGTERM. */
     private static final int MASTER_GRACE = 120;
 
-    /** Seconds for shards to come back before the next member goes. Ready does not mean green. */
+    /** Seconds for shards to recover before the next node restarts. Ready does not mean green. */
     private static final int DATA_MIN_READY = 60;
 
     private final Settings settings;
@@ -65,20 +65,20 @@ final class ElasticsearchPlanner {
         this.topology = Topology.of(settings);
     }
 
-    /** The contract that the user named, else the one that the name shows; null where there is neither. */
+    /** The contract that the user declared, or else the one that the image name implies; null if there is neither. */
     static @Nullable ElasticsearchImage image(Settings settings) {
         ElasticsearchImage named = settings.contract(ElasticsearchOptions.IMAGE);
         ImageReference reference = settings.imageReference();
         return named != null || reference == null ? named : ElasticsearchImage.recognise(reference);
     }
 
-    /** The port for clients, named by what is spoken on it. */
+    /** The client port, named after its protocol. */
     static Port http(Settings settings) {
         String protocol = tls(settings) == null ? "http" : "https";
         return new Port(protocol, HTTP_PORT, Port.Role.CLIENT, protocol);
     }
 
-    /** Members with certificates ask everybody for a password. */
+    /** With TLS, every client must authenticate. */
     static ClientNeeds clientNeeds(Settings settings) {
         ElasticsearchOptions.Tls tls = tls(settings);
         return ClientNeeds.of(
@@ -90,7 +90,7 @@ final class ElasticsearchPlanner {
                 "call .tls(secret) to encrypt, .password(secret, key) for the password of elastic");
     }
 
-    /** With the name by which tools in a pod call it. */
+    /** Includes localhost, which tools in the pod connect to. */
     static List<String> certificateNames(Settings settings) {
         List<String> headless = new ArrayList<>();
         for (Topology.NodeSet set : Topology.of(settings).sets()) {
@@ -103,27 +103,27 @@ final class ElasticsearchPlanner {
 
     Plan plan() {
         List<Group> groups = new ArrayList<>();
-        List<ServicePlan> accesses = new ArrayList<>();
-        List<Safeguards> guards = new ArrayList<>();
+        List<ServicePlan> services = new ArrayList<>();
+        List<Safeguards> safeguards = new ArrayList<>();
         for (Topology.NodeSet set : topology.sets()) {
             List<Port> ports = ports(set);
             groups.add(group(set, ports));
-            accesses.add(new ServicePlan(
+            services.add(new ServicePlan(
                     set.identity().headless(),
                     ServicePlan.Kind.MEMBERS,
                     set.identity().role(),
                     ports.subList(0, 2)));
-            guards.add(new Safeguards(set.identity().group(), set.identity().role(), ports, 1));
+            safeguards.add(new Safeguards(set.identity().group(), set.identity().role(), ports, 1));
         }
-        accesses.add(new ServicePlan(
+        services.add(new ServicePlan(
                 settings.name(),
                 ServicePlan.Kind.CLIENTS,
                 topology.clientSet().identity().role(),
                 List.of(http(settings))));
         Plan plan = settings.plan(
-                        "elasticsearch", version.toString(), new Plan.Parts(groups, accesses, guards, founders()))
+                        "elasticsearch", version.toString(), new Plan.Parts(groups, services, safeguards, founders()))
                 .withCertificates(certificates());
-        // New masters would make members with only data give up their shards, so these must be empty too.
+        // New masters would make the data nodes discard their shards, so the data nodes must be empty too.
         return isGated()
                 ? gate().applyTo(
                                 plan,
@@ -132,12 +132,12 @@ final class ElasticsearchPlanner {
                 : plan;
     }
 
-    /** Only the readiness port tells without a password that a member has joined. */
+    /** Only the readiness port shows without authentication that a node has joined. */
     private boolean isGated() {
         return !topology.alone() && hasReadinessPort();
     }
 
-    /** Votes are bound to node IDs, so empty members that join cannot outvote a member with data. */
+    /** Votes are bound to node IDs, so empty nodes that join cannot outvote a node with data. */
     private static BootstrapGate gate() {
         return new BootstrapGate(
                 "[[ -d $volume/_state || -d $volume/nodes ]]",
@@ -146,14 +146,14 @@ final class ElasticsearchPlanner {
                 false);
     }
 
-    /** Ends with the image's own entrypoint. Source: elastic/elasticsearch, dockerfiles/default/Dockerfile. */
+    /** The script finally runs the image's entrypoint. Source: elastic/elasticsearch, dockerfiles/default/Dockerfile. */
     private static Container.Command start() {
         String script = Template.load("elasticsearch/start.sh")
                 .fill("data", ElasticsearchImage.DATA, "tool", ElasticsearchImage.NODE_TOOL);
         return new Container.Command(List.of("bash", "-c", script, "start"), List.of("eswrapper"));
     }
 
-    /** Members show each other the same certificate as servers and as clients. */
+    /** Nodes use the same certificate as TLS servers and as TLS clients. */
     private List<Certificate> certificates() {
         ElasticsearchOptions.Tls tls = tls(settings);
         return tls == null
@@ -178,8 +178,8 @@ final class ElasticsearchPlanner {
     }
 
     /**
-     * The Secret, as a directory below the configuration's own volume. Its files keep the mode 0644, so that the server
-     * reads them whatever group the pod has; nobody else is in the container.
+     * Mounts the Secret as a directory below the configuration volume. Its files keep the mode 0644, so that the server can
+     * read them with any group id; no other user runs in the container.
      */
     private List<Storage.Files> certificateFiles() {
         ElasticsearchOptions.Tls tls = tls(settings);
@@ -190,8 +190,8 @@ final class ElasticsearchPlanner {
     }
 
     /**
-     * The tool starts a JVM each time, so once for all settings. It takes texts as files too: no value stands in an
-     * argument, and none is changed. The entrypoint adds the first password to the keystore that it finds. Source:
+     * Each run of the tool starts a JVM, so one run adds all settings. Strings are added as files too, so no value appears in an
+     * argument or is altered. The entrypoint adds the bootstrap password to the existing keystore. Source:
      * elastic/elasticsearch AddFileKeyStoreCommand.java, docker-entrypoint.sh.
      */
     private Storage.@Nullable Keystore keystore() {
@@ -211,7 +211,7 @@ final class ElasticsearchPlanner {
         return new Storage.Keystore(command, secrets);
     }
 
-    /** Dedicated masters speak HTTP too, but to nobody outside of the stack. */
+    /** Dedicated masters serve HTTP too, but only within the stack. */
     private List<Port> ports(Topology.NodeSet set) {
         Port http = http(settings);
         List<Port> ports = new ArrayList<>();
@@ -224,9 +224,9 @@ final class ElasticsearchPlanner {
     }
 
     /**
-     * Members become ready only with a master, and a master needs more than half of the founders: all start at once. The
-     * readiness port is open only while a master is known, and asks for no password; HTTP opens after half a minute
-     * without one as well. No liveness: a long garbage collection or recovery must not restart a member with data.
+     * Nodes become ready only with an elected master, which needs a majority of the initial master nodes, so all start in
+     * parallel. The readiness port is open only while a master is known, and needs no password; HTTP also opens after 30 s
+     * without a master. No liveness probe: a long garbage collection or recovery must not restart a data node.
      */
     private Lifecycle lifecycle(Topology.NodeSet set) {
         Probe readiness = hasReadinessPort()
@@ -239,7 +239,7 @@ final class ElasticsearchPlanner {
                 set.isData() ? DATA_MIN_READY : 0);
     }
 
-    /** Waits until other members hold what this one does. Source: three nodes of OpenSearch 2.19.3, tried. */
+    /** Waits until other nodes hold copies of this node's shards. Tested with three nodes of OpenSearch 2.19.3. */
     private Lifecycle.Stop beforeStop() {
         String script = Template.load("elasticsearch/before-stop.sh")
                 .fill(
@@ -279,9 +279,9 @@ final class ElasticsearchPlanner {
     }
 
     /**
-     * One name stands for all masters: the server resolves it to all of their addresses, again and again until it knows
-     * a master. The founders are read from a ConfigMap that may be gone: an absent variable founds nothing, and the
-     * template never changes. Only masters get it; for others it is a mistake.
+     * One DNS name covers all master-eligible nodes: the server resolves it repeatedly until it finds a master. The initial
+     * master nodes come from an optional ConfigMap, so deleting it disables bootstrapping without changing the pod template.
+     * Only master-eligible nodes get the variable; on other nodes it is an error.
      */
     private void discovery(List<Env> env, Topology.NodeSet set) {
         if (topology.alone()) {
@@ -311,8 +311,8 @@ final class ElasticsearchPlanner {
     }
 
     /**
-     * The names in certificates are not compared between members, because they dial each other by address
-     * ({@code verification_mode=certificate}): who holds a certificate of the same authority is a member.
+     * Nodes connect to each other by IP address, so they do not verify hostnames ({@code verification_mode=certificate}): any
+     * certificate from the same CA is accepted as a node.
      */
     private void security(List<Env> env) {
         if (tls(settings) == null) {
@@ -327,7 +327,7 @@ final class ElasticsearchPlanner {
         certificates(env, "xpack.security.http.ssl.");
         Env.SecretKey password = settings.options().find(ElasticsearchOptions.PASSWORD);
         if (password != null) {
-            // Not as a file: the group that volumes get makes its mode one that the entrypoint refuses.
+            // Not as a file: fsGroup gives the file a mode that the entrypoint rejects.
             env.add(new Env("ELASTIC_PASSWORD", password));
         }
     }
@@ -338,7 +338,7 @@ final class ElasticsearchPlanner {
         env.add(Env.of(prefix + "certificate_authorities", ElasticsearchImage.CERTIFICATES + "/ca.crt"));
     }
 
-    /** By key, so that the order of calls does not roll the pods. */
+    /** Sorted by key, so that reordering the calls does not restart the pods. */
     private Map<String, String> config() {
         Map<String, String> config = new TreeMap<>();
         for (KeyValue line : settings.options().values(ElasticsearchOptions.CONFIG)) {
@@ -352,7 +352,7 @@ final class ElasticsearchPlanner {
         return name == null ? settings.name() : name;
     }
 
-    /** Null where traffic is not protected. */
+    /** Null without TLS. */
     private static ElasticsearchOptions.@Nullable Tls tls(Settings settings) {
         return settings.options().find(ElasticsearchOptions.SECURITY) instanceof ElasticsearchOptions.Tls tls
                 ? tls

@@ -2,21 +2,20 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
 
-/** What can be wrong both with a stack's options and with manifests. */
+/** The rules that apply both to a stack's options and to manifests. */
 final class ElasticsearchRules {
     static final Rule SECURITY_UNDECIDED = Rule.fatal(
             "es-security-undecided",
-            "security is on by default, and a member that looks for others makes no certificate for itself: the"
-                    + " server does not start with 'Transport SSL must be enabled if security is enabled'; a single"
-                    + " node"
-                    + " makes one and loses it with its pod",
+            "security is enabled by default, and a node with discovery settings does not generate a certificate: it"
+                    + " exits with 'Transport SSL must be enabled if security is enabled'. A single"
+                    + " node generates one, and loses it when its pod is replaced",
             "elastic/elasticsearch AutoConfigureNode.java; deviantony/docker-elk issue 668; bitnami/charts issue"
                     + " 10870");
 
     static final Rule INITIAL_UNKNOWN = Rule.fatal(
             "es-initial-masters-unknown",
-            "the cluster bootstraps when more than half of the listed names are found, and a name must be the"
-                    + " node.name of a master",
+            "the cluster bootstraps only when a majority of the listed nodes is discovered, and each name must be the"
+                    + " node.name of a master-eligible node",
             "elastic/elasticsearch cluster/coordination/ClusterBootstrapService.java; elastic/helm-charts issue 202");
 
     static final Rule EMPTY = Rule.fatal(
@@ -26,7 +25,7 @@ final class ElasticsearchRules {
 
     static final Rule MEMORY_LOCK = Rule.fatal(
             "es-memory-lock",
-            "Kubernetes has no field for the limit that the server needs for this, so the server does not start",
+            "Kubernetes cannot set the memlock ulimit that this needs, so the server does not start",
             "elastic/elasticsearch bootstrap/BootstrapChecks.java");
 
     static final Rule ZEN = Rule.fatal(
@@ -41,8 +40,8 @@ final class ElasticsearchRules {
 
     static final Rule HEAP_OVER_HALF = Rule.error(
             "es-heap-over-half",
-            "the kernel kills the process if heap, threads and buffers exceed the memory; searches need the page"
-                    + " cache; and above 31 GiB, references take twice the space",
+            "the container is OOM-killed if heap, threads and buffers exceed the memory limit; searches need the page"
+                    + " cache; and above 31 GiB, the JVM cannot use compressed pointers",
             "elastic/elasticsearch MachineDependentHeap.java; Elastic documentation: JVM heap size;"
                     + " elastic/cloud-on-k8s issue 1821");
 

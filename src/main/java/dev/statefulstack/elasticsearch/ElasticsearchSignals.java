@@ -20,24 +20,24 @@ final class ElasticsearchSignals {
                     5,
                     "up{$own,service=~\".*-metrics\"} == 1\nunless on () "
                             + "elasticsearch_cluster_health_status{$own}",
-                    "The cluster does not tell its health.",
-                    "It has no master and refuses writes, or the password of the exporter is wrong."),
+                    "The cluster does not report its health.",
+                    "It has no elected master and rejects writes, or the exporter's password is wrong."),
             Alert.critical(
                     "ShardsMissing",
                     5,
                     "max(elasticsearch_cluster_health_status{$own,color=\"red\"}) == 1",
-                    "The cluster is red: some shards have no copy that works.",
-                    "Searches miss their documents, and writes to them fail. GET "
-                            + "_cluster/allocation/explain says why."),
+                    "The cluster is red: some primary shards are unassigned.",
+                    "Searches miss the documents in these shards, and writes to them fail. GET "
+                            + "_cluster/allocation/explain shows why."),
 
-            // A single member has no place for replicas.
+            // A single node cannot allocate replica shards.
             Alert.warning(
                             "ReplicasMissing",
                             30,
                             "max(elasticsearch_cluster_health_status{$own,color=\"yellow\"}) == 1\nand "
                                     + "max(elasticsearch_cluster_health_number_of_data_nodes{$own}) > 1",
-                            "The cluster is yellow: some shards lack replicas.",
-                            "One more lost member can lose data. GET _cluster/allocation/explain says why.")
+                            "The cluster is yellow: some replica shards are unassigned.",
+                            "Losing one more node can lose data. GET _cluster/allocation/explain shows why.")
                     .exceptInUpdates());
 
     private static final List<Panel> PANELS = List.of(
@@ -92,7 +92,7 @@ final class ElasticsearchSignals {
 
     private ElasticsearchSignals() {}
 
-    /** One exporter asks any member about all of them. */
+    /** One exporter queries any node for the metrics of all nodes. */
     static Signals of(Settings settings) {
         Port http = ElasticsearchPlanner.http(settings);
         List<String> arguments = new ArrayList<>(List.of(

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An Elasticsearch cluster: members that do everything, or dedicated masters beside members that hold the data.
+ * An Elasticsearch cluster: either nodes that have all roles, or dedicated master nodes and data nodes.
  *
- * <p>One of {@link #tls} and {@link #insecure} has to be said: without either the server dies at its first start. Node
- * names, addresses, seeds, the masters that found the cluster, roles and heap are computed.
+ * <p>You must call {@link #tls} or {@link #insecure}: without either, the server would exit at its first start. The stack
+ * computes node names, addresses, seed hosts, initial master nodes, roles and heap size.
  */
 @CheckReturnValue
 public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
@@ -42,7 +42,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
                         : options);
     }
 
-    /** A cluster called {@code name}, which is also the name of its client Service. */
+    /** Creates a cluster named {@code name}, which is also the name of its client Service. */
     public static ElasticsearchStack named(String name) {
         return new ElasticsearchStack(
                 options(name, ElasticsearchImage.RELEASES.defaultImage(), "30Gi", "1", DEFAULT_MEMORY)
@@ -51,7 +51,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Sets an image of your own, with the official image that it behaves like.
+     * Sets a custom image, and declares which official image it is compatible with.
      *
      * @param contract such as {@code ElasticsearchImage.official("9.2.4")}
      */
@@ -62,11 +62,11 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     // ---- security
 
     /**
-     * Encrypts all traffic with the certificate in a Secret, and asks clients for a password. Replaces
-     * {@link #insecure}. {@link #certificateNames} lists the names that the certificate needs.
+     * Enables TLS for HTTP and transport traffic, and requires clients to authenticate. Overrides {@link #insecure}.
+     * {@link #certificateNames} lists the DNS names that the certificate must cover.
      *
-     * @param secret an existing one of type {@code kubernetes.io/tls}, with the keys {@code tls.crt}, {@code tls.key}
-     *     and {@code ca.crt}, as cert-manager makes them
+     * @param secret an existing Secret of type {@code kubernetes.io/tls} with the keys {@code tls.crt}, {@code tls.key}
+     *     and {@code ca.crt}, as cert-manager creates it
      */
     public ElasticsearchStack tls(String secret) {
         return record(
@@ -74,16 +74,16 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Lets cert-manager make the certificate of {@link #tls}, with the names, the key and the usages that the servers need,
-     * and renew it. It fills the Secret, and replaces what the Secret holds.
+     * Uses cert-manager to issue and renew the certificate of {@link #tls}, with the names, key and usages that the nodes need.
+     * It overwrites the Secret's contents.
      *
-     * @param issuer of an authority of your own, since public ones sign no names of a cluster
+     * @param issuer a private CA, because public CAs do not sign cluster-internal names
      */
     public ElasticsearchStack certificateFrom(Issuer issuer) {
         return issuer(issuer);
     }
 
-    /** Leaves traffic unencrypted and requires no password. Replaces {@link #tls} and {@link #certificateFrom}. */
+    /** Disables TLS and authentication. Overrides {@link #tls} and {@link #certificateFrom}. */
     public ElasticsearchStack insecure() {
         return record(ElasticsearchOptions.SECURITY, ElasticsearchOptions.Insecure.INSTANCE)
                 .forget(ElasticsearchOptions.PASSWORD)
@@ -91,24 +91,24 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Sets the Secret with the first password of the user {@code elastic}. The cluster stores the password at its first
-     * start, so later changes of the Secret have no effect. Default: none; nobody can log in until
-     * {@code elasticsearch-reset-password} has run in a pod.
+     * Reads the initial password of the user {@code elastic} from a Secret key. The cluster stores the password at its first
+     * start, so changing the Secret does not rotate it. Default: none; no client can authenticate until you run
+     * {@code elasticsearch-reset-password} in a pod.
      *
      * @param secret an existing Secret
-     * @param key of the Secret whose value is the password
+     * @param key the Secret key that holds the password
      */
     public ElasticsearchStack password(String secret, String key) {
         return record(
                 ElasticsearchOptions.PASSWORD,
-                Env.SecretKey.of(secret, key, "the first password of the user elastic"),
+                Env.SecretKey.of(secret, key, "the initial password of the user elastic"),
                 secret,
                 key);
     }
 
     /**
-     * Lets the exporter of {@code .monitoring} log in as the built-in {@code remote_monitoring_user}. You set its password in the
-     * cluster, and put it into this Secret. Default: it logs in as {@code elastic}, with {@link #password}.
+     * Makes the exporter of {@code .monitoring} authenticate as the built-in {@code remote_monitoring_user}. Set that user's password
+     * in Elasticsearch, and store it in this Secret. Default: the exporter authenticates as {@code elastic}, with {@link #password}.
      */
     public ElasticsearchStack monitoringPassword(String secret, String key) {
         return record(
@@ -174,10 +174,10 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     // ---- dedicated masters
 
     /**
-     * Adds members that are only masters; {@link #replicas} is then the number of members that hold data. Default:
-     * none, and every member does everything.
+     * Adds dedicated master nodes; {@link #replicas} is then the number of data nodes. Default: none, and every node has
+     * all roles.
      *
-     * @param masters 3 for anything that should survive the loss of one
+     * @param masters use 3 to tolerate the loss of one
      */
     public ElasticsearchStack dedicatedMasters(int masters) {
         return set(ElasticsearchOptions.MASTERS, masters);
@@ -194,7 +194,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Sets the size of each dedicated master's volume, in the storage class of the other members. Default:
+     * Sets the size of each dedicated master's volume, in the storage class of the data nodes. Default:
      * {@code 10Gi}.
      */
     public ElasticsearchStack masterStorage(String size) {
@@ -214,7 +214,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Sets the roles of the members that are not dedicated masters. Default: {@code data} and {@code ingest}. A member
+     * Sets the roles of the data nodes in a cluster with dedicated masters. Default: {@code data} and {@code ingest}. A node
      * that holds shards and loses its data role refuses to start.
      *
      * @param roles such as {@code data}, {@code ingest}, {@code transform}, {@code remote_cluster_client}, {@code ml}
@@ -231,8 +231,8 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     // ---- the server
 
     /**
-     * Sets the heap of the members that hold data, as initial and largest size, rounded down to whole MiB. Default:
-     * half of the memory, at most 31 GiB; beyond, the JVM needs larger references. The page cache has what is left.
+     * Sets the heap of the data nodes ({@code -Xms} and {@code -Xmx}), rounded down to whole MiB. Default: half of the memory,
+     * at most 31 GiB, the limit for compressed pointers. The page cache uses the rest.
      *
      * @param size a Kubernetes quantity such as {@code 4Gi}, at most 60 % of the memory
      */
@@ -241,7 +241,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Sets further options of the JVM, behind the heap. Default: none; the image's own file has the rest.
+     * Sets extra JVM options, appended after the heap size. Default: none; the image's {@code jvm.options} still applies.
      *
      * @param options as in {@code ES_JAVA_OPTS}, such as {@code -Des.networkaddress.cache.ttl=10}
      */
@@ -250,32 +250,32 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Reads files without mapping them into memory, which is slower but needs no {@code vm.max_map_count} of at least
-     * 262144 on every node. Default: files are mapped, and the nodes must be prepared for it.
+     * Disables memory mapping ({@code node.store.allow_mmap: false}). That is slower, but the Kubernetes nodes need no
+     * {@code vm.max_map_count} of at least 262144. Default: memory mapping is enabled, and the nodes need that sysctl.
      */
     public ElasticsearchStack withoutMemoryMap() {
         return record(ElasticsearchOptions.MEMORY_MAP, false);
     }
 
     /**
-     * Sets a line of {@code elasticsearch.yml} for all members, or replaces an earlier value. Computed keys are
-     * refused, and the message names the option to use instead.
+     * Sets an {@code elasticsearch.yml} setting on all nodes, overriding an earlier value. Computed keys are rejected, and
+     * the finding names the option to use instead.
      *
      * @param key such as {@code indices.memory.index_buffer_size}
-     * @param value as it would stand in the file behind the colon
+     * @param value in YAML, as you would write it after the colon
      */
     public ElasticsearchStack config(String key, String value) {
         return put(ElasticsearchOptions.CONFIG, entry(key, value), key, value);
     }
 
     /**
-     * Sets a secure setting for all members, or replaces an earlier one. The server reads these settings, such as
-     * passwords and the keys of a snapshot repository, only from its keystore, which is made when a pod starts. After a
-     * change of the Secret, restart the pods with {@code kubectl rollout restart}.
+     * Reads a secure setting for all nodes from a Secret key, overriding an earlier one. Elasticsearch reads secure settings, such
+     * as passwords and snapshot repository credentials, only from its keystore, which is created when a pod starts. After you
+     * rotate the Secret, restart the pods with {@code kubectl rollout restart}.
      *
-     * @param setting such as {@code s3.client.default.secret_key}; a server that does not know it does not start
+     * @param setting such as {@code s3.client.default.secret_key}; the server does not start with an unknown one
      * @param secret an existing Secret
-     * @param key of the Secret whose value is the setting's, to the last byte: a line break at its end counts
+     * @param key the Secret key that holds the value; it is used byte for byte, including a trailing line break
      */
     public ElasticsearchStack secureSetting(String setting, String secret, String key) {
         Env.SecretKey value = Env.SecretKey.of(secret, key, "the setting " + setting);
@@ -287,15 +287,15 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
                 key);
     }
 
-    /** Removes a setting that an earlier {@link #secureSetting} set. If there is none, you get a finding. */
+    /** Removes a setting of an earlier {@link #secureSetting} call. Reports a finding if there is none. */
     public ElasticsearchStack withoutSecureSetting(String setting) {
         return forget(ElasticsearchOptions.SECURE_SETTING, setting, "withoutSecureSetting");
     }
 
-    // ---- what others need to know
+    // ---- outputs
 
     /**
-     * The address for clients in the cluster: {@code https://es.production.svc.cluster.local:9200}.
+     * Returns the URL for clients in the Kubernetes cluster: {@code https://es.production.svc.cluster.local:9200}.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -306,8 +306,8 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * The DNS names that the certificate of {@link #tls} needs: a wildcard for all members, the client Service, and
-     * {@code localhost} for tools in a pod. The certificate stays valid when the number of members changes.
+     * Returns the DNS names that the certificate of {@link #tls} must cover: a wildcard for all nodes, the client Service, and
+     * {@code localhost} for tools in a pod. The certificate stays valid when you scale the cluster.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */

@@ -1,15 +1,15 @@
 package dev.statefulstack.elasticsearch;
 
 /**
- * The heap of a member. Source: elastic/elasticsearch MachineDependentHeap.java; Elastic documentation.
+ * The heap of a node. Source: elastic/elasticsearch MachineDependentHeap.java; Elastic documentation.
  *
- * @param mebibytes initial and largest size: the server refuses to start where they differ
+ * @param mebibytes the initial and the maximum size: the server refuses to start if they differ
  */
 record Heap(long mebibytes) {
-    /** Beyond 31 GiB the JVM can no longer use its short references. */
+    /** Above 31 GiB, the JVM cannot use compressed pointers. */
     static final long MOST = 31 * 1024;
 
-    /** What the server never goes below when it chooses by itself. */
+    /** The minimum of the server's automatic heap sizing. */
     static final long LEAST = 128;
 
     /** The page cache, threads and buffers need the rest. */

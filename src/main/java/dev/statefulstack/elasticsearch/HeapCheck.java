@@ -9,7 +9,7 @@ import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Quantities;
 import java.util.List;
 
-/** Whether the heap fits into the memory. */
+/** Checks that the heap fits the memory limit. */
 final class HeapCheck implements Check {
     private static final Rule UNSET = Rule.warning(
             "es-heap-unset",
@@ -21,7 +21,7 @@ final class HeapCheck implements Check {
             "elastic/elasticsearch bootstrap/BootstrapChecks.java");
     private static final Rule NO_LIMIT = Rule.warning(
             "es-memory-limit-missing",
-            "the member can take memory from others, and the heap cannot be checked against a limit",
+            "the node can take memory from other pods, and the heap cannot be checked against a limit",
             "statefulstack");
 
     @Override
@@ -46,7 +46,7 @@ final class HeapCheck implements Check {
         long most = JvmSizes.most(options == null ? "" : options);
         if (most < 0 || least < 0) {
             if (server.isOpenSearch() ? server.hasJvmOptions() : !memory.isEmpty()) {
-                // Elasticsearch takes half of the limit then. Source: Elastic documentation, heap size settings.
+                // Elasticsearch then uses half of the limit. Source: Elastic documentation, heap size settings.
                 return;
             }
             server.report(

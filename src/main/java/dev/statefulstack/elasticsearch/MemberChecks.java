@@ -10,56 +10,55 @@ import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks for what is wrong with the numbers and roles of members. */
+/** Checks the numbers and roles of the nodes in a stack's options. */
 final class MemberChecks extends ChecksBase {
     private static final Rule MASTERS = Rule.fatal(
             "es-masters-out-of-range",
-            "a cluster has at least one master, and thousands are most likely a typing error",
+            "a cluster needs at least one master-eligible node, and thousands are most likely a typo",
             "statefulstack");
     private static final Rule SINGLE_NODE = Rule.info(
             "es-single-node",
-            "nothing is replicated, each restart is an outage, and discovery.type=single-node keeps others from"
+            "nothing is replicated, each restart causes downtime, and discovery.type=single-node prevents other nodes from"
                     + " joining",
             "statefulstack");
     private static final Rule SINGLE_MASTER = Rule.warning(
             "es-single-master",
-            "while the only master restarts, nothing can be created or moved",
+            "while the only master restarts, no index can be created and no shard can be allocated",
             "elastic/elasticsearch cluster/coordination/Reconfigurator.java");
     private static final Rule TWO_MASTERS = Rule.warning(
             "es-two-masters",
-            "only one of two masters votes, so the loss of that one stops the cluster",
+            "only one of two master-eligible nodes votes, so losing that one stops the cluster",
             "elastic/elasticsearch cluster/coordination/Reconfigurator.java; bitnami/charts pull request 6587");
     private static final Rule EVEN_MASTERS = Rule.warning(
             "es-even-masters",
-            "only an odd number of masters votes, so the last one does not help",
+            "the voting configuration has an odd number of nodes, so the last one adds no fault tolerance",
             "elastic/elasticsearch cluster/coordination/Reconfigurator.java");
     private static final Rule MANY_MASTERS = Rule.warning(
-            "es-many-masters", "every change of the cluster state waits for a majority of all voters", "statefulstack");
+            "es-many-masters", "every cluster state update waits for a majority of the voting nodes", "statefulstack");
     private static final Rule FEW_DATA = Rule.warning(
             "es-one-data-node",
-            "a replica of a shard is never on the same member as its primary, so nothing is replicated",
+            "a replica shard is never allocated to the same node as its primary, so nothing is replicated",
             "statefulstack");
     private static final Rule SINGLE_FOUNDER = Rule.warning(
             "es-single-initial-master",
-            "if this master ever starts with an empty volume while the list exists, it bootstraps a second, empty"
+            "if this node ever starts with an empty volume while cluster.initial_master_nodes is set, it bootstraps a second, empty"
                     + " cluster alone",
             "elastic/elasticsearch cluster/coordination/ClusterBootstrapService.java");
     static final Rule SCALE_DOWN = Rule.error(
             "es-masters-scale-down",
-            "half or more of the voters would be removed at the same time, and the rest could not elect a master",
+            "half or more of the voting nodes would be removed at once, and the rest could not elect a master",
             "elastic/elasticsearch cluster/coordination/Reconfigurator.java; elastic/cloud-on-k8s issues 3399,"
                     + " 4630, 1986");
     private static final Rule ROLES = Rule.fatal(
             "es-roles-illegal",
-            "the server refuses roles that it does not know, and a cluster needs members that hold data",
+            "the server rejects unknown roles, and a cluster needs data nodes",
             "elastic/elasticsearch cluster/node/DiscoveryNodeRole.java; statefulstack");
     private static final Rule WITHOUT_MASTERS = Rule.warning(
-            "es-option-without-masters", "the option is about members that are not there", "statefulstack");
-
-    /** Beyond, votes cost more than they secure. */
+            "es-option-without-masters", "the option applies only to a cluster with dedicated masters", "statefulstack");
+    /** More voting nodes cost more than they add in fault tolerance. */
     private static final int MOST_MASTERS = 7;
 
-    /** What members beside dedicated masters can be. Source: elastic/elasticsearch DiscoveryNodeRole.java. */
+    /** The roles that data nodes can have. Source: elastic/elasticsearch DiscoveryNodeRole.java. */
     private static final List<String> KNOWN_ROLES = List.of(
             "data",
             "data_content",
@@ -113,7 +112,7 @@ final class MemberChecks extends ChecksBase {
                     setting,
                     masters + " masters",
                     dedicated == null
-                            ? "call .dedicatedMasters(3), which leaves these members the data"
+                            ? "call .dedicatedMasters(3), which turns these nodes into data nodes"
                             : "use .dedicatedMasters(3) or .dedicatedMasters(5)");
         } else if (masters % 2 == 0) {
             add(
@@ -125,7 +124,7 @@ final class MemberChecks extends ChecksBase {
                             : "use .dedicatedMasters(" + (masters - 1) + ")");
         }
         if (dedicated != null && replicas != null && Integer.valueOf(1).equals(replicas.value())) {
-            add(FEW_DATA, replicas, "one member holds data", "use .replicas(2) or more");
+            add(FEW_DATA, replicas, "there is only one data node", "use .replicas(2) or more");
         }
     }
 
@@ -178,12 +177,12 @@ final class MemberChecks extends ChecksBase {
                 add(
                         ROLES,
                         setting,
-                        unknown + " cannot be roles of these members",
+                        unknown + " cannot be roles of data nodes",
                         unknown.contains("master")
-                                ? "leave dedicated masters out where members should do everything"
+                                ? "remove .dedicatedMasters(n) if the data nodes should be master-eligible"
                                 : "use some of " + String.join(", ", KNOWN_ROLES));
             } else if (!roles.contains("data") && !(roles.contains("data_content") && roles.contains("data_hot"))) {
-                add(ROLES, setting, roles + " holds no data", "add data, or both data_content and data_hot");
+                add(ROLES, setting, roles + " lacks the data roles", "add data, or both data_content and data_hot");
             }
         }
         if (settings.options().setting(ElasticsearchOptions.MASTERS) == null) {
@@ -201,7 +200,7 @@ final class MemberChecks extends ChecksBase {
                     WITHOUT_MASTERS,
                     setting,
                     "there are no dedicated masters",
-                    "call .dedicatedMasters(3), or leave the call out");
+                    "call .dedicatedMasters(3), or remove the call");
         }
     }
 }

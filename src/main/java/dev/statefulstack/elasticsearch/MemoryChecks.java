@@ -10,7 +10,7 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for what is wrong with amounts. */
+/** Checks the memory, CPU and storage quantities in a stack's options. */
 final class MemoryChecks extends ChecksBase {
     private static final Rule HEAP_SMALL = Rule.error(
             "es-heap-too-small",
@@ -62,7 +62,7 @@ final class MemoryChecks extends ChecksBase {
                     MEMORY_LARGE,
                     setting,
                     "the memory is " + setting.value(),
-                    "use 64Gi or less and more members, or .allow(\"es-memory-over-64gi\", reason) for the page cache");
+                    "use 64Gi or less and more nodes, or .allow(\"es-memory-over-64gi\", reason) for the page cache");
         }
         if (heapFollows && Heap.ofMemory(bytes).mebibytes() < Heap.LEAST) {
             add(
@@ -87,7 +87,7 @@ final class MemoryChecks extends ChecksBase {
                     ElasticsearchRules.HEAP_OVER_HALF,
                     setting,
                     "the heap is " + setting.value() + " and the memory " + memory.value(),
-                    "use half of the memory, at most 31Gi, or more .memory(size)");
+                    "use half of the memory, at most 31Gi, or raise .memory(size)");
         }
     }
 

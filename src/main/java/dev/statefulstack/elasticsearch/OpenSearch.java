@@ -11,9 +11,9 @@ import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is true of OpenSearch's members, with the official image. What a server says before it ends is mostly Elasticsearch's. */
+/** The system spec of OpenSearch with the official image. Most of its fatal log messages are listed with Elasticsearch. */
 public final class OpenSearch {
-    /** Loaded when the first of them is needed. */
+    /** Loaded on first use. */
     private static final class Rules {
         static final List<Check> ALL;
 
@@ -36,7 +36,7 @@ public final class OpenSearch {
                     new Ending(
                             "No custom admin password found",
                             "set OPENSEARCH_INITIAL_ADMIN_PASSWORD to a strong password from a Secret. This also installs"
-                                    + " demo certificates, whose keys everybody knows: for real use, mount your own and"
+                                    + " demo certificates, whose private keys are public: in production, mount your own and"
                                     + " set DISABLE_INSTALL_DEMO_CONFIG=true"))
             .check(new ForProduct(OpenSearch::isMember, () -> Rules.ALL))
             .questions((set, pod) -> new ElasticsearchDiagnosis(Product.OPENSEARCH).questions(set))

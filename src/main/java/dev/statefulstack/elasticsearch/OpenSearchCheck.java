@@ -5,35 +5,35 @@ import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.Version;
 
-/** Whether OpenSearch's security protects anything. Its image makes a configuration for demonstrations where nobody forbids it. */
+/** Checks OpenSearch's security. Its image installs a demo configuration unless that is disabled. */
 final class OpenSearchCheck implements Check {
     private static final String SOURCE = "opensearch-project/opensearch-build opensearch-docker-entrypoint-2.x.sh;"
             + " opensearch-project/security tools/democonfig/SecuritySettingsConfigurer.java";
 
     private static final Rule CERTIFICATES = Rule.warning(
             "opensearch-demo-certificates",
-            "everybody has the private keys of these certificates, so whoever reaches a member can be an administrator",
+            "the private keys of these certificates are public, so anyone who can reach a node can become an administrator",
             SOURCE);
     private static final Rule IGNORED = Rule.warning(
             "opensearch-password-ignored",
-            "only the installer of the demo configuration reads the variable, so admin keeps the password that"
-                    + " internal_users.yml has, which everybody knows in the image's own file",
+            "only the installer of the demo configuration reads the variable, so admin keeps the password from"
+                    + " internal_users.yml, which is publicly known for the image's default file",
             SOURCE);
     private static final Rule MISSING = Rule.warning(
             "opensearch-password-missing",
-            "from version 2.12 on, the container ends with 'No custom admin password found'",
+            "since version 2.12, the container exits with 'No custom admin password found'",
             SOURCE);
 
     private static final String PASSWORD = "OPENSEARCH_INITIAL_ADMIN_PASSWORD";
     private static final String WITHOUT_DEMO = "DISABLE_INSTALL_DEMO_CONFIG";
 
-    /** The first version that has no password of its own. */
+    /** The first version without a default admin password. */
     private static final Version ASKS = Version.of(2, 12, 0);
 
     @Override
     public void check(Inventory all) {
         for (Server server : Server.in(all.documents())) {
-            // The installer leaves a file alone that speaks of security.
+            // The installer skips a configuration file that already has security settings.
             if (server.hasPassword() && !server.isUnseen(WITHOUT_DEMO) && !server.mayHaveInFile("plugins")) {
                 check(server);
             }
@@ -56,12 +56,12 @@ final class OpenSearchCheck implements Check {
                 CERTIFICATES,
                 "env " + WITHOUT_DEMO,
                 "the image installs demo certificates",
-                "mount certificates of your own, name them in "
+                "mount your own certificates, reference them in "
                         + server.product().file() + " and set " + WITHOUT_DEMO
-                        + " to true; or set DISABLE_SECURITY_PLUGIN to true where only trusted pods reach it");
+                        + " to true; or set DISABLE_SECURITY_PLUGIN to true if only trusted pods can reach the cluster");
         Version version = server.version();
         if (version != null && version.isAtLeast(ASKS) && !server.has(PASSWORD) && !server.isUnseen(PASSWORD)) {
-            server.report(MISSING, "env " + PASSWORD, PASSWORD + " is not set", "take it from a Secret");
+            server.report(MISSING, "env " + PASSWORD, PASSWORD + " is not set", "set it from a Secret");
         }
     }
 }

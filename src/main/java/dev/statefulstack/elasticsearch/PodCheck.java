@@ -10,25 +10,25 @@ import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;
 
-/** Whether the pod lets the server start, write, and be asked. */
+/** Checks the pod's sysctls, volumes and probes. */
 final class PodCheck implements Check {
-    /** The setting of the kernel for how much of files a process may map, and the least that the server starts with. */
+    /** The sysctl that limits a process's memory maps. {@link #LEAST_MAPS} is the minimum that the server starts with. */
     static final String MAPS = "vm.max_map_count";
 
     static final int LEAST_MAPS = 262144;
 
     private static final Rule MAP_COUNT = Rule.info(
                     "es-max-map-count",
-                    "the server does not start on a node where vm.max_map_count is below 262144; this is a setting"
-                            + " of the node, which only privileged pods can change",
+                    "the server does not start on a Kubernetes node where vm.max_map_count is below 262144; only"
+                            + " privileged pods can change this sysctl",
                     "elastic/elasticsearch bootstrap/BootstrapChecks.java; elastic/helm-charts issue 689;"
                             + " elastic/cloud-on-k8s issue 2853")
-            .fixInJava("set vm.max_map_count=1048576 on the nodes and call .allow(\"es-max-map-count\", \"nodes are"
+            .fixInJava("set vm.max_map_count=1048576 on the Kubernetes nodes and call .allow(\"es-max-map-count\", \"nodes are"
                     + " prepared\"), or call .withoutMemoryMap()");
     private static final Rule INIT_ROOT = Rule.error(
             "es-sysctl-init-not-root",
-            "only a privileged container that runs as root can change settings of the node; since 8.0, the image"
-                    + " has another user",
+            "only a privileged container that runs as root can change the Kubernetes node's sysctls; since 8.0, the image"
+                    + " runs as non-root",
             "elastic/cloud-on-k8s issue 5410");
     private static final Rule FS_GROUP = Rule.error(
             "es-no-fsgroup",
@@ -36,36 +36,36 @@ final class PodCheck implements Check {
             "elastic/dockerfiles elasticsearch/Dockerfile; elastic/helm-charts issues 137, 388, 889");
     private static final Rule NO_VOLUME = Rule.warning(
             "es-masters-without-volume",
-            "a master that starts with an empty disk is a new one: where half of them restart before the new ones have"
-                    + " joined, as in a fast rolling update, the cluster's state is gone, and all indices with it",
+            "a master-eligible node that starts with an empty disk is a new node: if half of them restart before the new ones"
+                    + " have joined, as in a fast rolling update, the cluster state and all indices are lost",
             "opensearch-project/helm-charts issue 198");
     private static final Rule GREEN = Rule.error(
             "es-readiness-needs-green",
-            "a cluster that has lost a member is yellow, so all other members would become unready too; and a first"
-                    + " member alone can never be green",
+            "a cluster that has lost a node is yellow, so all other nodes would become unready too; and the first"
+                    + " node alone can never be green",
             "elastic/helm-charts issues 215, 374, 631, 909, 1493");
     private static final Rule HTTP_PROBE = Rule.error(
             "es-http-probe-with-security",
-            "without a password the answer is 401, which counts as a failure",
+            "an unauthenticated request gets status 401, which fails the probe",
             "statefulstack");
     private static final Rule LIVENESS = Rule.warning(
             "es-liveness",
-            "a long garbage collection or recovery would restart a healthy member that holds data",
+            "a long garbage collection or recovery would restart a healthy data node",
             "elastic/cloud-on-k8s and elastic/helm-charts: no liveness probe");
     private static final Rule CONFIG_MOUNT = Rule.error(
                     "es-config-mount-shadows",
-                    "the directory holds the options of the JVM and of log4j, and the keystore, which the server"
-                            + " writes at its start",
+                    "the directory holds the JVM options, the log4j configuration, and the keystore, which the server"
+                            + " writes at startup",
                     "elastic/dockerfiles elasticsearch/bin/docker-entrypoint.sh; elastic/helm-charts issues 90, 1748;"
                             + " elastic/elasticsearch issue 119341")
             .fixInJava("keep the stack's own volume there, and mount further files or directories below it");
     private static final Rule SERVICE_LINKS = Rule.info(
             "service-link-collision",
-            "Kubernetes adds seven variables for every Service of the namespace, and with many of them the start"
+            "Kubernetes adds seven environment variables for every Service in the namespace, and with many Services, startup"
                     + " takes minutes",
             "elastic/helm-charts pull request 542");
 
-    /** Volumes that are as old as their pod, or hold nothing that a server writes. */
+    /** Volume types that are deleted with their pod, or are read-only. */
     private static final List<String> PASSING =
             List.of("emptyDir", "ephemeral", "configMap", "secret", "projected", "downwardAPI");
 
@@ -85,7 +85,7 @@ final class PodCheck implements Check {
         }
     }
 
-    /** Whether files are mapped into memory, and nothing prepares the node for it. */
+    /** Whether memory mapping is enabled, and no init container sets the sysctl. */
     static boolean needsPreparedNodes(Server server) {
         for (MapNode init : server.set().initContainers()) {
             if (Nodes.holds(init, MAPS)) {
@@ -105,8 +105,8 @@ final class PodCheck implements Check {
                             server.as(INIT_ROOT),
                             Workload.containerName(init) + " securityContext",
                             "the init container sets vm.max_map_count without being privileged and root",
-                            "set privileged: true, runAsUser: 0 and runAsNonRoot: false, which the restricted and the"
-                                    + " baseline profile forbid; or prepare the nodes");
+                            "set privileged: true, runAsUser: 0 and runAsNonRoot: false, which the restricted and baseline"
+                                    + " Pod Security Standards forbid; or set the sysctl on the Kubernetes nodes");
                 }
             }
         }
@@ -114,19 +114,19 @@ final class PodCheck implements Check {
             server.report(
                     server.as(MAP_COUNT),
                     "env node.store.allow_mmap",
-                    "files are mapped into memory, so nodes must be prepared",
-                    "set vm.max_map_count=1048576 on the nodes, or node.store.allow_mmap to false");
+                    "memory mapping is enabled, so the Kubernetes nodes need a higher vm.max_map_count",
+                    "set vm.max_map_count=1048576 on the Kubernetes nodes, or node.store.allow_mmap to false");
         }
     }
 
-    /** Images of tools run as root where nobody says it; those of the servers do not. */
+    /** Tool images run as root by default; the servers' images do not. */
     private static boolean isRoot(Server server, MapNode init) {
         String own = Nodes.text(init, "securityContext", "runAsUser");
         String user = own.isEmpty() ? server.podText("securityContext", "runAsUser") : own;
         return user.equals("0") || (user.isEmpty() && Product.of(init) == null);
     }
 
-    /** The container's word counts before the pod's. */
+    /** The container's securityContext overrides the pod's. */
     private static boolean isNonRoot(Server server, MapNode init) {
         String own = Nodes.text(init, "securityContext", "runAsNonRoot");
         return (own.isEmpty() ? server.podText("securityContext", "runAsNonRoot") : own).equals("true");
@@ -149,12 +149,12 @@ final class PodCheck implements Check {
         }
     }
 
-    /** Where a volume is mounted elsewhere, something else is wrong. */
+    /** A persistent volume at the wrong path is a different mistake, so any persistent mount passes here. */
     private static void disk(Server server) {
         if (!server.isMaster()
                 || server.isAlone()
                 || server.replicas() < 2
-                // The file may take the role away.
+                // The configuration file may remove the master role.
                 || (!server.has("node.roles") && server.mayHaveInFile("roles", "master"))
                 || !server.set().claimTemplates().isEmpty()) {
             return;
@@ -173,7 +173,7 @@ final class PodCheck implements Check {
         server.reportSet(
                 server.as(NO_VOLUME),
                 "spec",
-                server.replicas() + " " + server.product().master() + "s keep the state of the cluster in their pods",
+                server.replicas() + " " + server.product().master() + "s keep the cluster state on ephemeral storage",
                 "add a volumeClaimTemplate, and mount it at " + server.product().data());
     }
 
@@ -189,7 +189,7 @@ final class PodCheck implements Check {
             server.report(
                     server.as(GREEN),
                     name,
-                    "the probe asks for the health of the whole cluster",
+                    "the probe checks the health of the whole cluster",
                     server.product().probe());
         }
         String port = Nodes.text(probe, "httpGet", "port");
@@ -198,7 +198,7 @@ final class PodCheck implements Check {
             server.report(
                     server.as(HTTP_PROBE),
                     name,
-                    "the probe asks the port " + port + " without a password",
+                    "the probe requests the port " + port + " without credentials",
                     server.product().probe());
         }
     }
@@ -213,7 +213,7 @@ final class PodCheck implements Check {
                     shadows(server, "the volume '" + Nodes.text(mount, "name") + "' hides all of " + path);
                 }
             } else if (path.equals(ElasticsearchImage.CONFIG + "/elasticsearch.keystore")) {
-                // The official chart of OpenSearch mounts a finished one.
+                // The official OpenSearch chart mounts a prebuilt keystore.
                 shadows(server, "a single mounted file cannot be replaced: " + path);
             }
         }
@@ -222,7 +222,7 @@ final class PodCheck implements Check {
                         .equals("true")) {
             shadows(
                     server,
-                    "the file system is read-only, and no volume is at "
+                    "the root file system is read-only, and no volume is mounted at "
                             + server.product().config());
         }
     }

@@ -15,19 +15,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each of two products calls the same thing. OpenSearch began as Elasticsearch 7.10, and its members still find each
- * other, vote and keep data in the same way, so the rules are the same.
+ * The names that differ between Elasticsearch and OpenSearch. OpenSearch was forked from Elasticsearch 7.10, and discovery,
+ * elections and storage still work the same way, so both share their rules.
  *
- * @param name as messages have it
- * @param image the last part of its image's name, and the name of its folder, its files and its tools
- * @param master the word for a member that may lead the cluster
- * @param masterRoles its names in {@code node.roles}; the first is today's
- * @param founders settings that list the first masters; the first is today's
- * @param javaOptions the variable for the heap
- * @param ignoredOptions variables that look like it, and that the image does not read
- * @param admin the first user
- * @param probe what to ask instead of the whole cluster
- * @param releases the ways up
+ * @param name the product name in messages
+ * @param image the last segment of its image name, and the name of its directory, files and tools
+ * @param master its term for a master-eligible node
+ * @param masterRoles the names of that role in {@code node.roles}, the current one first
+ * @param founders the settings that list the initial master nodes, the current one first
+ * @param javaOptions the environment variable for JVM options
+ * @param ignoredOptions similar variables that the image ignores
+ * @param admin the built-in administrator
+ * @param probe the fix for a probe that checks the whole cluster
+ * @param releases the supported upgrade paths
  */
 record Product(
         String name,
@@ -49,7 +49,7 @@ record Product(
             "ES_JAVA_OPTS",
             List.of("JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JAVA_HOME"),
             "elastic",
-            "ask the port of readiness.port by TCP",
+            "use a TCP probe on readiness.port",
             ElasticsearchImage.RELEASES);
 
     /**
@@ -65,34 +65,34 @@ record Product(
             "OPENSEARCH_JAVA_OPTS",
             List.of("JAVA_OPTS", "JAVA_TOOL_OPTIONS", "ES_JAVA_OPTS"),
             "admin",
-            "ask the port 9200 by TCP",
+            "use a TCP probe on the port 9200",
             Releases.of("opensearchproject/opensearch:%s", "opensearch", "1.0")
                     .way("1.0", "2.0")
                     .way("2.19", "3.0"));
 
-    /** Why the same mistake is one in OpenSearch, where it is another reason. */
+    /** The rules whose explanation differs for OpenSearch, by id. */
     private static final Map<String, String> REASONS = new TreeMap<>();
 
     static {
         REASONS.put(
                 "es-version-skipped",
-                "data goes from one major version to the next only, and members of 3 work with those of 2.19 and newer only");
+                "data can be upgraded only one major version at a time, and 3.x nodes work only with 2.19 and newer");
         REASONS.put(
                 "es-zen-settings",
-                "the server does not know these settings any more, and does not start with an unknown one");
+                "these settings were removed, and the server does not start with an unknown setting");
         REASONS.put(
-                "es-roles-empty-string", "the image leaves out a setting without a text, so the member gets all roles");
-        REASONS.put("es-heap-unset", "the image has a heap of a fixed size, whatever memory the container gets");
+                "es-roles-empty-string", "the image ignores a setting with an empty value, so the node gets all roles");
+        REASONS.put("es-heap-unset", "the image has a fixed heap size, regardless of the container's memory");
         REASONS.put(
                 "es-sysctl-init-not-root",
-                "only a privileged container that runs as root can change settings of the node");
+                "only a privileged container that runs as root can change the Kubernetes node's sysctls");
         REASONS.put(
                 "es-transport-security-changed",
-                "members with the security plugin talk by TLS, and refuse those without it: a rolling restart leaves the"
+                "nodes with the security plugin use TLS, and reject nodes without it: a rolling restart leaves the"
                         + " cluster without a majority");
     }
 
-    /** The product of a container; null where it runs neither. */
+    /** The product that a container runs; null if it runs neither. */
     static @Nullable Product of(MapNode container) {
         ImageReference image = Workload.image(container);
         if (image != null && OPENSEARCH.isNamedLikeIt(image)) {
@@ -106,13 +106,13 @@ record Product(
         return reference.lastSegment().equals(image);
     }
 
-    /** What the name of an official image shows; null where it shows none. */
+    /** The version in the tag of an official image; null if there is none. */
     @Nullable
     Version version(ImageReference reference) {
         return isNamedLikeIt(reference) && !reference.isBitnami() ? reference.version() : null;
     }
 
-    /** Where the official image keeps the data of a member. */
+    /** The data directory of the official image. */
     String data() {
         return "/usr/share/" + image + "/data";
     }
@@ -121,19 +121,19 @@ record Product(
         return "/usr/share/" + image + "/config";
     }
 
-    /** The file with the settings that no variable has. */
+    /** The name of the configuration file. */
     String file() {
         return image + ".yml";
     }
 
-    /** A variable of Bitnami's image, which begins with the name of the server. */
+    /** A variable of Bitnami's image, which is prefixed with the product name. */
     String bitnami(String variable) {
         return image.toUpperCase(Locale.ROOT) + "_" + variable;
     }
 
     /**
-     * The rule in the words of the product. Programs wrote manifests of OpenSearch before anybody checked them, so there it
-     * is an error only where the server, or the cluster, surely does not start.
+     * The rule in this product's terms. Existing programs generated OpenSearch manifests before these checks existed, so for
+     * OpenSearch a rule is an error only if the server or the cluster certainly does not start.
      */
     Rule rule(Rule rule, boolean stops) {
         if (equals(ELASTICSEARCH)) {
@@ -153,6 +153,7 @@ record Product(
 
     private String inOwnWords(String why) {
         return why.replace("master not discovered", "cluster-manager not discovered")
+                .replace("master-eligible", "cluster-manager-eligible")
                 .replace("master", master)
                 .replace(ELASTICSEARCH.javaOptions, javaOptions)
                 .replace(ELASTICSEARCH.name, name);

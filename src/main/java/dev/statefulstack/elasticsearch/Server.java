@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
-/** A container in manifests that runs Elasticsearch or OpenSearch, as the checks of manifests see it. */
+/** A container in manifests that runs Elasticsearch or OpenSearch. */
 final class Server extends ServerBase {
-    /** Bitnami's image has a variable of its own for them. */
+    /** Bitnami's image uses a different variable for the roles. */
     private static final String ROLES = "node.roles";
 
     private static final String SEEDS = "discovery.seed_hosts";
 
-    /** Does not stand in the manifests. */
+    /** Marks a configuration file whose content is not in the manifests. */
     private static final String UNSEEN = "?";
 
     private final Product product;
 
-    /** What the mounted file with settings says; empty where none is mounted. */
+    /** The content of the mounted configuration file; empty if none is mounted. */
     private final String file;
 
     private Server(Workload workload, MapNode container, Product product, List<Document> documents) {
@@ -57,12 +57,12 @@ final class Server extends ServerBase {
         return product.equals(Product.OPENSEARCH);
     }
 
-    /** The rule for a mistake that may do no harm for long. */
+    /** The product's variant of a rule, for a mistake that may stay harmless for a long time. */
     Rule as(Rule rule) {
         return product.rule(rule, false);
     }
 
-    /** The rule for a mistake with which the server, or a new cluster, does not start. */
+    /** The product's variant of a rule, for a mistake that prevents the server or a new cluster from starting. */
     Rule stopped(Rule rule) {
         return product.rule(rule, true);
     }
@@ -78,7 +78,7 @@ final class Server extends ServerBase {
         return false;
     }
 
-    /** Whether the server surely refuses the probe, because it has no password. */
+    /** Whether the server certainly rejects the probe, because the probe has no credentials. */
     boolean refusesStrangers(Node probe) {
         if (Nodes.holds(probe, "Authorization")) {
             return false;
@@ -88,7 +88,7 @@ final class Server extends ServerBase {
                 : !is("xpack.security.enabled", "false");
     }
 
-    /** What the image's name shows; null where it shows none. */
+    /** The version in the image tag; null if there is none. */
     @Nullable
     Version version() {
         ImageReference reference = ImageReference.parse(text("image"));
@@ -105,7 +105,7 @@ final class Server extends ServerBase {
             if (alone || path.equals(product.config())) {
                 mounted = true;
                 MapNode volume = Nodes.named(set().volumes(), Nodes.text(mount, "name"));
-                // A whole directory that is empty at first gets the image's own files.
+                // An emptyDir over the whole directory is filled with the image's own files.
                 otherwise = alone || volume == null || volume.get("emptyDir") == null ? UNSEEN : otherwise;
             }
         }
@@ -123,7 +123,7 @@ final class Server extends ServerBase {
     /**
      * Whether the mounted file has, or may have, such a setting.
      *
-     * @param words parts of its name, since the file may have it as a map in maps
+     * @param words parts of its name, because the file may nest the keys
      */
     boolean mayHaveInFile(String... words) {
         if (file.equals(UNSEEN)) {
@@ -147,7 +147,7 @@ final class Server extends ServerBase {
         return variable(name) != null;
     }
 
-    /** The text of the variable, or null where there is none or where it comes from elsewhere. */
+    /** The value of the variable; null if it is not set or comes from {@code valueFrom}. */
     @Nullable
     String value(String name) {
         MapNode variable = variable(name);
@@ -155,11 +155,11 @@ final class Server extends ServerBase {
             variable = variable(product.bitnami("NODE_ROLES"));
         }
         String text = variable == null ? null : literal(variable);
-        // OpenSearch's image leaves out a variable without a text.
+        // OpenSearch's image ignores a variable with an empty value.
         return isOpenSearch() && text != null && text.isEmpty() ? null : text;
     }
 
-    /** The setting that lists the first masters, as these manifests call it; today's name where there is none. */
+    /** The name that these manifests use for the initial master nodes setting; the current name if it is not set. */
     String founders() {
         for (String name : product.founders()) {
             if (has(name)) {
@@ -169,7 +169,7 @@ final class Server extends ServerBase {
         return product.founders().get(0);
     }
 
-    /** Whether the member is told nowhere whom to ask for others. OpenSearch still reads the older setting. */
+    /** Whether no seed hosts are configured. OpenSearch still reads the older Zen setting. */
     boolean hasNoSeeds() {
         return !has(SEEDS)
                 && !(isOpenSearch()
@@ -178,7 +178,7 @@ final class Server extends ServerBase {
                                 || mayHaveInFile("seed_", "unicast")));
     }
 
-    /** Whether the member becomes ready only together with others: without a master, it answers this with an error. */
+    /** Whether the node becomes ready only together with others, because its probe fails without an elected master. */
     boolean waitsForOthers() {
         for (String probe : List.of("startupProbe", "readinessProbe")) {
             if (container().get(probe) instanceof MapNode map && asksCluster(map)) {
@@ -188,13 +188,13 @@ final class Server extends ServerBase {
         return false;
     }
 
-    /** Whether the probe asks for the health of the whole cluster, and not for what the member itself knows. */
+    /** Whether the probe checks the health of the whole cluster, as opposed to the node's local state. */
     boolean asksCluster(Node probe) {
         return Nodes.holds(probe, "wait_for_status")
                 || (Nodes.holds(probe, "_cluster/health") && !(isOpenSearch() && Nodes.holds(probe, "local=true")));
     }
 
-    /** The text of a variable, or null where it comes from elsewhere. */
+    /** The value of a variable; null if it comes from {@code valueFrom}. */
     static @Nullable String literal(MapNode variable) {
         return Nodes.find(variable, "valueFrom") == null ? Nodes.text(variable, "value") : null;
     }
@@ -242,7 +242,7 @@ final class Server extends ServerBase {
         return "";
     }
 
-    /** Whether members encrypt what they say to each other. */
+    /** Whether transport traffic between nodes is encrypted. */
     boolean isEncrypted() {
         return is("xpack.security.transport.ssl.enabled", "true")
                 || (isSecuredByBitnami()
@@ -258,7 +258,7 @@ final class Server extends ServerBase {
                         : isOpenSearch() && hasPassword() && !is("plugins.security.ssl.http.enabled", "false"));
     }
 
-    /** Whether clients log in: security is on where nothing turns it off, other than in Bitnami's image. */
+    /** Whether clients must authenticate. Security is enabled by default, except in Bitnami's image. */
     boolean hasPassword() {
         if (isSecuredByBitnami()) {
             return true;
@@ -272,19 +272,19 @@ final class Server extends ServerBase {
     }
 
     /**
-     * Whether Bitnami's image writes the settings of security. Its chart always has these variables. Source:
+     * Whether Bitnami's image writes the security settings. Its chart always sets these variables. Source:
      * bitnami/containers elasticsearch, libelasticsearch.sh; bitnami/charts elasticsearch/templates/_helpers.tpl.
      */
     boolean isSecuredByBitnami() {
         return isYes(product.bitnami("ENABLE_SECURITY"));
     }
 
-    /** What Bitnami's scripts take for it. */
+    /** The values that Bitnami's scripts treat as true. */
     private boolean isYes(String variable) {
         return env(variable).matches("(?i)true|yes|1");
     }
 
-    /** Up to version 7, each role is a setting of its own. */
+    /** Whether the node is master-eligible. Up to version 7, each role is a separate setting. */
     boolean isMaster() {
         String roles = value(ROLES);
         return roles == null ? !is("node.master", "false") : hasMasterRole(roles);
@@ -294,7 +294,7 @@ final class Server extends ServerBase {
         return !Collections.disjoint(items(roles), product.masterRoles());
     }
 
-    /** Whether the server holds shards: of any tier, or of all. */
+    /** Whether the node holds shards of any data tier. */
     boolean isData() {
         String roles = value(ROLES);
         if (roles == null) {
@@ -308,7 +308,7 @@ final class Server extends ServerBase {
         return false;
     }
 
-    /** Whether the server is a master and nothing that clients need. */
+    /** Whether the node has no role but master. */
     boolean isDedicatedMaster() {
         String roles = value(ROLES);
         return roles != null && product.masterRoles().containsAll(items(roles)) && hasMasterRole(roles);

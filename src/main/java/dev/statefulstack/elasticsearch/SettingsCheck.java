@@ -15,11 +15,11 @@ import dev.statefulstack.tree.ScalarNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the server takes its settings, and all of them. */
+/** Checks that the server accepts and applies all its settings. */
 final class SettingsCheck implements Check {
     private static final Rule ROLES = Rule.error(
             "es-roles-empty-string",
-            "the server does not start; a member without roles needs an empty list",
+            "the server does not start; a coordinating-only node needs an empty list",
             "elastic/elasticsearch InternalSettingsPreparer.loadOverrides; tried on 8.19.10;"
                     + " elastic/elasticsearch issue 90578");
     private static final Rule JAVA_OPTS = Rule.warning(
@@ -32,13 +32,13 @@ final class SettingsCheck implements Check {
                     "fsGroup changes the mode of the file to 0440, and the entrypoint accepts only 400 and 600",
                     "elastic/dockerfiles elasticsearch/bin/docker-entrypoint.sh; elastic/elasticsearch pull request"
                             + " 144144")
-            .fixInJava("call .password(secret, key), which is a variable");
+            .fixInJava("call .password(secret, key), which uses an environment variable");
     private static final Rule SHELL = Rule.error(
             "es-dotted-env-through-sh",
-            "sh drops variables that have dots in their names, and all settings are such variables",
+            "sh drops environment variables with dots in their names, which includes all settings",
             "statefulstack, tried with dash and bash");
 
-    /** Of OpenSearch, whose classes were searched for the setting. */
+    /** An OpenSearch version whose classes were searched, and no longer have the setting. */
     private static final Version WITHOUT_ZEN = Version.of(2, 19, 3);
 
     @Override
@@ -73,7 +73,7 @@ final class SettingsCheck implements Check {
             server.report(
                     stops ? rule : Rule.warning(rule.id(), rule.why(), rule.source()),
                     "env",
-                    "xpack.security.enabled is not false, and the transport has no certificate",
+                    "xpack.security.enabled is not false, but the transport layer has no certificate",
                     "set xpack.security.transport.ssl.enabled, .key and .certificate, or xpack.security.enabled to"
                             + " false");
         }
@@ -115,7 +115,7 @@ final class SettingsCheck implements Check {
         }
     }
 
-    /** Its image passes variables on as texts, not as YAML, and its settings are others. */
+    /** OpenSearch's image passes variables as strings, not as YAML, and its settings differ. */
     private static void ofOpenSearch(Server server, String name, @Nullable String value) {
         if (value == null || !ElasticsearchConfig.isExpressible(name)) {
             return;
@@ -127,7 +127,7 @@ final class SettingsCheck implements Check {
                 server.report(
                         server.as(ROLES),
                         place,
-                        name + " has no text",
+                        name + " is empty",
                         "write node.roles: [] into a file that is mounted at "
                                 + server.product().config() + "/"
                                 + server.product().file());
@@ -139,8 +139,8 @@ final class SettingsCheck implements Check {
             server.report(
                     server.stopped(ElasticsearchRules.OF_INDICES),
                     place,
-                    name + " is a setting of indices",
-                    "remove it, and put it into an index template once the cluster runs");
+                    name + " is an index setting",
+                    "remove it, and put it in an index template once the cluster is running");
         } else if (ElasticsearchConfig.locksMemory(name, value) && server.enforcesBootstrapChecks()) {
             server.report(server.as(ElasticsearchRules.MEMORY_LOCK), place, name + " is " + value, "remove it");
         }
@@ -166,20 +166,20 @@ final class SettingsCheck implements Check {
                     roles ? ROLES : ElasticsearchRules.EMPTY,
                     "env " + name,
                     name + " is '" + value + "'",
-                    roles ? "write [] for a member without roles" : "remove the variable to keep the server's default");
+                    roles ? "write [] for a coordinating-only node" : "remove the variable to keep the server's default");
         } else if (ElasticsearchConfig.locksMemory(key, value) && server.enforcesBootstrapChecks()) {
             server.report(ElasticsearchRules.MEMORY_LOCK, "env " + name, name + " is " + value, "remove it");
         }
     }
 
-    /** Whether the server knows what others have set; stacks look at what their users said. */
+    /** Checks a setting in third-party manifests. For stacks, {@link ConfigChecks} checks the options instead. */
     private static void known(Server server, String name, String key, @Nullable String value) {
         if (ElasticsearchConfig.isOfIndices(key)) {
             server.reportEnv(
                     ElasticsearchRules.OF_INDICES,
                     name,
-                    name + " is a setting of indices",
-                    "remove it, and put it into an index template once the cluster runs");
+                    name + " is an index setting",
+                    "remove it, and put it in an index template once the cluster is running");
         } else if (ElasticsearchConfig.insteadOf(key) == null) {
             ServerSettings known = ElasticsearchConfig.known();
             ServerSettings.report(server, name, known.remark(key, name, server.version()));
@@ -187,7 +187,7 @@ final class SettingsCheck implements Check {
             ServerSettings.Remark type = ElasticsearchConfig.type(key, name, value, server.version());
             ServerSettings.report(server, name, type == null ? null : type.as(Severity.WARNING));
             ServerSettings.report(
-                    server, name, known.secret(key, name, value, "put it into the keystore of the server"));
+                    server, name, known.secret(key, name, value, "put it in the Elasticsearch keystore"));
         }
     }
 }

@@ -13,22 +13,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which sets of members a stack has, and which of them found the cluster. Source: elastic/elasticsearch
+ * The node sets of a stack, and the nodes that bootstrap the cluster. Source: elastic/elasticsearch
  * cluster/coordination/ClusterBootstrapService.java.
  *
  * @param sets masters first
- * @param alone whether the only member never has others
+ * @param alone whether the stack runs with {@code discovery.type=single-node}
  */
 record Topology(List<NodeSet> sets, boolean alone) {
     private static final String MASTER = "master";
     private static final String DATA = "data";
     private static final List<String> DATA_ROLES = List.of("data", "ingest");
 
-    /** Masters keep the cluster's state only. */
+    /** Dedicated masters store only the cluster state. */
     private static final ElasticsearchOptions.Disk MASTER_DISK = new ElasticsearchOptions.Disk("10Gi", null);
 
     /**
-     * Members that differ by ordinal only.
+     * The nodes of one StatefulSet.
      *
      * @param roles null for all
      */
@@ -65,12 +65,12 @@ record Topology(List<NodeSet> sets, boolean alone) {
         return sets.get(0);
     }
 
-    /** The members that clients talk to: never a dedicated master, which has better things to do. */
+    /** The nodes that serve clients: never the dedicated masters. */
     NodeSet clientSet() {
         return sets.get(sets.size() - 1);
     }
 
-    /** The first masters, by the names that they know themselves by. */
+    /** The initial master nodes. */
     List<Member> founders(Settings settings) {
         Identity masters = masterSet().identity();
         Integer count = settings.options().find(ElasticsearchOptions.FOUNDING_REPLICAS);
@@ -107,10 +107,10 @@ record Topology(List<NodeSet> sets, boolean alone) {
                 heap == null ? Heap.ofMemory(bytes(resources.memory())) : Heap.of(bytes(heap)));
     }
 
-    /** The component is in the selector even of a single set, so that sets which replace it later share no pods with it. */
+    /** Even a single StatefulSet selects by component, so that StatefulSets that replace it later do not select its pods. */
     private static Identity identity(Settings settings, String part, int replicas) {
         String set = part.isEmpty() ? settings.name() : settings.name() + "-" + part;
-        // Bitnami's chart has the part alone in the selector.
+        // Bitnami's chart selects by the bare component name.
         Role role = Role.component(settings.release() == null ? set : part);
         return new Identity(set, role, Identity.headless(set), replicas, settings.firstOrdinal());
     }

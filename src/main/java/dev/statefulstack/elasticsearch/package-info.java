@@ -1,4 +1,4 @@
-/** Everything about Elasticsearch. */
+/** Elasticsearch and OpenSearch: the stack, its checks, and its support in {@code plan} and {@code doctor}. */
 @NullMarked
 package dev.statefulstack.elasticsearch;
 

@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Names of files as text and back, with all their letters.
+ * Converts between paths and strings without losing non-ASCII characters.
  *
- * <p>{@code Path.toString} and {@code Path.of} go through the locale's character set. In a container or a cron job that
- * is ASCII: the text has marks in place of letters, and cannot become a path again. URIs hold the bytes of the name.
+ * <p>{@code Path.toString} and {@code Path.of} use the locale's charset. In a container or a cron job, that is ASCII: the
+ * string gets replacement characters, and cannot be converted back to the path. URIs preserve the bytes of the name.
  */
 public final class FileNames {
-    /** What stands in a text for a byte that is no letter. */
+    /** The replacement character for a byte that cannot be decoded. */
     private static final char LOST = '\uFFFD';
 
     private FileNames() {}
 
-    /** The path as a person would write it. */
+    /** The path as a string, with its non-ASCII characters. */
     public static String text(Path path) {
         String text = path.toString();
         if (text.indexOf(LOST) < 0) {
@@ -42,8 +42,8 @@ public final class FileNames {
     }
 
     /**
-     * The path that a text names. Java loses letters of the command line before a program sees them; such a name stands for
-     * the one file that it can mean.
+     * The path that a string names. The JVM may replace characters of the command line before the program sees them; such a name
+     * resolves to the only file that matches it.
      *
      * @throws InvalidPathException if there is no such path
      */
@@ -82,11 +82,11 @@ public final class FileNames {
                 folder, file -> String.valueOf(file.getFileName()).equals(part))) {
             files.forEach(file -> meant.add(file.getFileName()));
         } catch (IOException e) {
-            // Then nothing in it is meant.
+            // An unreadable directory has no match.
         }
         if (meant.size() != 1) {
             throw new InvalidPathException(
-                    name, "the locale has no such letters, so it is not known which file is meant; set LC_ALL=C.UTF-8");
+                    name, "the locale cannot encode this name, so the file cannot be identified; set LC_ALL=C.UTF-8");
         }
         return meant.get(0);
     }

@@ -10,13 +10,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a file that somebody saved: UTF-8, or UTF-16 with a byte-order mark, which PowerShell 5 writes and kubectl
- * reads as well. The mark is no part of the text.
+ * The decoded content of a text file: UTF-8, or UTF-16 with a byte-order mark, which PowerShell 5 writes and kubectl
+ * also reads. The mark is not part of the text.
  *
- * @param text all of it, with U+FFFD for what could not be read
- * @param legible how many characters come before the first of these
- * @param fault why not all of it could be read; empty where it could
- * @param fix what to do then
+ * @param text the whole content, with U+FFFD for bytes that could not be decoded
+ * @param legible the number of characters before the first decoding error
+ * @param fault the decoding error; empty if there is none
+ * @param fix how to fix that error
  */
 public record FileText(String text, int legible, String fault, String fix) {
     private static final int GZIP = 0x1F8B;
@@ -26,15 +26,15 @@ public record FileText(String text, int legible, String fault, String fix) {
     private static final String MARK = "\uFEFF";
     private static final String SAVE = "save the file as UTF-8";
 
-    /** So many bytes are searched for the zeros of a text in UTF-16. */
+    /** The number of bytes that are searched for the zeros of UTF-16. */
     private static final int SAMPLE = 1000;
 
-    /** Reads the whole of a file. */
+    /** Decodes a whole file. */
     public static FileText of(byte[] bytes) {
         int first = bytes.length < 4 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
         int second = bytes.length < 4 ? 0 : ((bytes[2] & 0xFF) << 8) | (bytes[3] & 0xFF);
         if (first == GZIP || (first == ZIP && second == 0x0304)) {
-            return illegible("the file is packed with " + (first == GZIP ? "gzip" : "zip"), "unpack it first");
+            return illegible("the file is compressed with " + (first == GZIP ? "gzip" : "zip"), "unpack it first");
         }
         if (first == LITTLE_ENDIAN && second == 0) {
             return illegible("the file is UTF-32", SAVE);
@@ -63,7 +63,7 @@ public record FileText(String text, int legible, String fault, String fix) {
             return whole(legible);
         }
         String text = whole(new String(bytes, StandardCharsets.UTF_8)).text;
-        // Where other letters were read well, it is one broken place; else the whole file is in another encoding.
+        // Valid non-ASCII characters before the error mean one corrupt byte; otherwise the file has another encoding.
         boolean isOther = whole(legible).text.chars().allMatch(c -> c < 0x80);
         return new FileText(
                 text,
@@ -82,7 +82,7 @@ public record FileText(String text, int legible, String fault, String fix) {
         return new FileText("", 0, fault, fix);
     }
 
-    /** Each second byte of most texts in UTF-16 is zero, and no text in UTF-8 has one. */
+    /** In mostly ASCII text, every second byte of UTF-16 is zero; UTF-8 text has no zeros. */
     private static @Nullable Charset withoutMark(byte[] bytes) {
         int[] zeros = new int[2];
         int sample = Math.min(bytes.length, SAMPLE) / 2 * 2;
@@ -95,7 +95,7 @@ public record FileText(String text, int legible, String fault, String fix) {
         return zeros[0] > zeros[1] ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
     }
 
-    /** The number of the line in which the fault is, counted from 1. */
+    /** The line of the decoding error, counted from 1. */
     public int line() {
         return 1
                 + (int) text.substring(0, legible)

@@ -26,10 +26,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * A folder that generated files are written to. Files are named by their path in it, with slashes.
+ * A folder for generated files. Files are named by their relative path, with slashes.
  *
  * <p>Nothing outside of it is written or deleted, neither through {@code ..} nor through a symbolic link. Each file is
- * replaced in one step, so that neither a reader nor an interrupted run ever sees half of one.
+ * replaced atomically, so that neither a reader nor an interrupted run ever sees a partial file.
  */
 public final class OutputFolder {
     /** The temporary file of a write: hidden, and with a UUID that no user would choose. */
@@ -40,7 +40,7 @@ public final class OutputFolder {
 
     private final Path folder;
 
-    /** Absolute, since no path begins with an empty one. */
+    /** Absolute, because {@code startsWith} does not work with an empty path. */
     private final Path root;
 
     /** The directories from which stale drafts were removed already. */
@@ -51,27 +51,27 @@ public final class OutputFolder {
         root = folder.toAbsolutePath().normalize();
     }
 
-    /** As it was named. */
+    /** The path as the caller gave it. */
     public Path path() {
         return folder;
     }
 
     /**
-     * Looks at a name only.
+     * Checks the name without accessing the file system.
      *
-     * @throws IllegalArgumentException if it leads out of the folder
+     * @throws IllegalArgumentException if it points outside the folder
      */
     public void refuseOutside(String name) {
         resolve(name);
     }
 
-    /** Whether the file is there with these very bytes. */
+    /** Whether the file exists with exactly these bytes. */
     public boolean holds(String name, byte[] bytes) throws IOException {
         Optional<byte[]> there = read(name);
         return there.isPresent() && Arrays.equals(there.get(), bytes);
     }
 
-    /** The file's bytes; nothing where there is no such file. */
+    /** The file's bytes; empty if it does not exist. */
     public Optional<byte[]> read(String name) throws IOException {
         Path path = resolve(name);
         return Files.isRegularFile(path) ? Optional.of(Files.readAllBytes(path)) : Optional.empty();
@@ -91,7 +91,7 @@ public final class OutputFolder {
                 Files.createDirectories(parent);
                 refuseLinkOut(parent, name);
                 if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                    throw new IOException("it is a folder, and a file of that name is to be written");
+                    throw new IOException("it is a folder, so it cannot be written as a file");
                 }
                 removeDrafts(parent);
                 replace(path, bytes);
@@ -105,7 +105,7 @@ public final class OutputFolder {
     }
 
     private static void replace(Path path, byte[] bytes) throws IOException {
-        // A name of its own: two writers do not mix their drafts, and no link that lies there is followed.
+        // A unique name: concurrent writers do not share a draft, and no existing link is followed.
         Path draft = path.resolveSibling("." + UUID.randomUUID() + ".tmp");
         try {
             Files.write(draft, bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -115,7 +115,7 @@ public final class OutputFolder {
         }
     }
 
-    /** The JDK names the draft, or on a full disk no file at all. */
+    /** Names the target file. The JDK names the draft, or on a full disk no file at all. */
     private IOException failure(String name, IOException cause) {
         String reason = cause instanceof FileSystemException named ? named.getReason() : cause.getMessage();
         if (reason == null) {
@@ -149,7 +149,7 @@ public final class OutputFolder {
         }
     }
 
-    /** Deletes a file that may be there, and then the folders that it leaves empty. */
+    /** Deletes a file if it exists, and then the folders that it leaves empty. */
     public void delete(String name) throws IOException {
         Path path = resolve(name);
         Path parent = parent(path);
@@ -169,7 +169,7 @@ public final class OutputFolder {
         }
     }
 
-    /** The names of all files, in order; none where there is no such folder. Links in it are not followed. */
+    /** The sorted names of all files; empty if the folder does not exist. Links in it are not followed. */
     public List<String> list() throws IOException {
         if (!Files.exists(root)) {
             return List.of();
@@ -202,7 +202,7 @@ public final class OutputFolder {
     private Path resolve(String name) {
         Path path = root.resolve(FileNames.path(name)).normalize();
         if (!path.startsWith(root) || path.equals(root)) {
-            throw new IllegalArgumentException("the file " + name + " would lie outside of " + folder);
+            throw new IllegalArgumentException("the file " + name + " would be outside of " + folder);
         }
         return path;
     }
@@ -215,7 +215,7 @@ public final class OutputFolder {
         Path real = parent.toRealPath();
         if (!real.startsWith(root.toRealPath())) {
             throw new IOException(
-                    "the file " + name + " would lie outside of " + folder + ": a symbolic link leads to " + real);
+                    "the file " + name + " would be outside of " + folder + ": a symbolic link leads to " + real);
         }
     }
 }

@@ -4,8 +4,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Where everything that is printed goes. The JVM's own streams have the locale's character set, and print a question mark
- * for each letter that it lacks.
+ * A UTF-8 stream for all console output. The JVM's own streams use the locale's charset, and print a question mark
+ * for each character that it lacks.
  */
 public final class Utf8Stream extends PrintStream {
     private final boolean isOfJvm;
@@ -15,7 +15,7 @@ public final class Utf8Stream extends PrintStream {
         isOfJvm = to == System.out || to == System.err;
     }
 
-    /** Writes UTF-8 to another stream, whatever that one would make of a text. */
+    /** Writes UTF-8 to another stream, regardless of that stream's charset. */
     public static Utf8Stream to(PrintStream stream) {
         return stream instanceof Utf8Stream already ? already : new Utf8Stream(stream);
     }
@@ -30,7 +30,7 @@ public final class Utf8Stream extends PrintStream {
         return to(System.err);
     }
 
-    /** Whether it leads to what the JVM was started with, which may be a terminal, and not to somebody's buffer. */
+    /** Whether it writes to the JVM's standard output or error, which may be a terminal, and not to a buffer. */
     public boolean isOfJvm() {
         return isOfJvm;
     }

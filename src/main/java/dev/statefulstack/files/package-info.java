@@ -1,4 +1,4 @@
-/** Generated files on their way to disk, and the letters of names, texts and messages: the same whatever the locale is. */
+/** Reads and writes files, file names and console output independently of the locale. */
 @NullMarked
 package dev.statefulstack.files;
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and values in the order in which they are written. No key stands twice. */
+/** Keys and values in the order in which they are written. Keys are unique. */
 public record MapNode(List<Entry> entries, Position position) implements Node {
-    /** One key with its value. The key is a scalar, so that it has a position of its own. */
+    /** One key with its value. The key is a scalar, so that it has its own position. */
     public record Entry(ScalarNode key, Node value) {
         public Entry(String key, Node value) {
             this(ScalarNode.string(key), value);
@@ -21,7 +21,7 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
         this(entries, Position.NONE);
     }
 
-    /** The same without keys that have no value, as the API server reads it. */
+    /** A copy without keys whose value is null, as the API server reads it. */
     public MapNode withoutNulls() {
         return (MapNode) withoutNulls(this);
     }

@@ -3,16 +3,16 @@ package dev.statefulstack.tree;
 import java.util.Objects;
 
 /**
- * A single value, kept as the text that stands for it in YAML.
+ * A scalar value, kept as its YAML text.
  *
- * @param kind what the text means; a {@link Kind#STRING} is quoted by the writer where a reader could mistake it
- * @param text for a string the string itself, for the other kinds their plain spelling in JSON
- * @param spelling what stood in the file it was read from: {@code 0644} for the number 420, {@code on} for the key
- *     {@code true}; else the same as the text. Quotes and escapes are no part of it
- * @param indent the column in which the lines begin, for a text of several lines behind {@code |}; 0 for all others
+ * @param kind the type; the writer quotes a {@link Kind#STRING} that a parser could mistake for another type
+ * @param text the string itself, or the JSON form of another type
+ * @param spelling the original text in the file, without quotes and escapes: {@code 0644} for the number 420, {@code on} for
+ *     the key {@code true}; otherwise the same as the text
+ * @param indent the column at which the lines of a literal block ({@code |}) begin; 0 for all other scalars
  */
 public record ScalarNode(Kind kind, String text, Position position, String spelling, int indent) implements Node {
-    /** The types that Kubernetes' JSON knows. */
+    /** The scalar types of JSON, as Kubernetes distinguishes them. */
     public enum Kind {
         STRING,
         INTEGER,
@@ -36,7 +36,7 @@ public record ScalarNode(Kind kind, String text, Position position, String spell
         this(kind, text, position, text);
     }
 
-    /** Where a part of the text stands: its own line behind {@code |}, else the beginning of the text. */
+    /** The position of a character: exact in a literal block ({@code |}), otherwise the start of the scalar. */
     public Position positionOf(int index) {
         if (indent == 0) {
             return position;

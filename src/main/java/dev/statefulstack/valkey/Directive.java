@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the arguments of a line of {@code valkey.conf} or {@code redis.conf}. Tried with Redis 7.0 and Valkey 9.1. */
 final class Directive {
-    /** Valkey joins parts with and without quotes. */
+    /** Valkey concatenates adjacent quoted and unquoted parts. */
     private static final Pattern ARGUMENT =
             Pattern.compile("\\G\\s*+((?:[^\\s\"']++|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\'?)*+')++)");
 
@@ -23,7 +23,7 @@ final class Directive {
 
     private Directive() {}
 
-    /** What keeps the server from reading the line as it was meant; null where nothing does. */
+    /** Why the server would not parse the line as intended; null if it would. */
     static @Nullable Remark check(ServerSettings known, String key, String value, @Nullable Version version) {
         if (value.contains("${")) {
             return null;
@@ -41,7 +41,7 @@ final class Directive {
         }
         int comment = value.indexOf(" #");
         if (comment >= 0) {
-            return invalid(key + " takes one argument, and # begins no comment here", "remove the comment");
+            return invalid(key + " takes one argument, and # does not start a comment here", "remove the comment");
         }
         Remark ofType = known.value(key, key, value.strip(), version);
         if (ofType != null) {
@@ -54,7 +54,7 @@ final class Directive {
                         : "put double quotes around a value with spaces");
     }
 
-    /** Directives with a parser of their own. */
+    /** Directives that have a custom parser. */
     private static @Nullable Remark special(String key, List<String> arguments) {
         // A list may also be one argument in quotes.
         String joined = String.join(" ", arguments).strip();
@@ -64,7 +64,7 @@ final class Directive {
                         ? null
                         : invalid(
                                 "save takes pairs of seconds and changes",
-                                "write one such as \"3600 1 300 100\", or \"\\\"\\\"\" for no snapshots");
+                                "write pairs such as \"3600 1 300 100\", or \"\\\"\\\"\" for no snapshots");
             case "rename-command" ->
                 arguments.size() == 2
                         ? null
@@ -77,7 +77,7 @@ final class Directive {
     }
 
     private static @Nullable Remark bufferLimits(String[] words) {
-        String fix = "write one such as \"replica 256mb 64mb 60\"";
+        String fix = "write a limit such as \"replica 256mb 64mb 60\"";
         for (int i = 0; i < words.length; i += 4) {
             if (words.length % 4 != 0
                     || !words[i].toLowerCase(Locale.ROOT).matches("normal|replica|slave|pubsub")
@@ -94,7 +94,7 @@ final class Directive {
         return null;
     }
 
-    /** Without their quotes; null where these are unbalanced. */
+    /** The arguments without their quotes; null if the quotes are unbalanced. */
     private static @Nullable List<String> arguments(String value) {
         List<String> arguments = new ArrayList<>();
         Matcher argument = ARGUMENT.matcher(value);

@@ -19,41 +19,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What is true of the servers of Valkey and Redis, with the official images. */
+/** The system spec of Valkey and Redis with the official images. */
 public final class Valkey {
-    /** Variables of Bitnami's images that decide who may connect, and who is primary. */
+    /** The variables of Bitnami's images that configure authentication, TLS and replication. */
     private static final Pattern OF_BITNAMI = Pattern.compile(
             "(REDIS|VALKEY)_(PASSWORD|PASSWORD_FILE|MASTER_HOST|PRIMARY_HOST|REPLICATION_MODE|ACLFILE|TLS_ENABLED)");
 
     private static final SystemRule IGNORED = new SystemRule(
             Rule.error(
                     "valkey-variable-ignored",
-                    "the official images read no settings from variables, so the server starts without a password",
+                    "the official images ignore these environment variables, so the server starts without authentication",
                     "docker-library/redis and valkey-io/valkey-container docker-entrypoint.sh"),
             Valkey::ignored,
-            "nothing reads this variable",
+            "the image ignores this variable",
             "pass the setting as an argument, such as --requirepass $(REDIS_PASSWORD)");
 
     private static final SystemRule FORGETS = new SystemRule(
             Rule.warning(
                     "valkey-cluster-by-address",
-                    "nodes of cluster mode remember each other by address: when all pods restart at the same time, none finds"
-                            + " another, and the cluster stays down",
+                    "in cluster mode, nodes remember each other by IP address: if all pods restart at once, they cannot find"
+                            + " each other, and the cluster stays down",
                     "Redis 7.0.15, tried; valkey-io/valkey-helm README.md declines cluster mode"),
             Valkey::inClusterMode,
             "the server runs in cluster mode",
-            "use a primary with replicas and Sentinels, as StatefulStack.valkey(name) has them; for sharding, an operator that"
+            "use a primary with replicas and Sentinels, as StatefulStack.valkey(name) does; for sharding, use an operator that"
                     + " repairs the addresses");
 
     private static final SystemRule SECOND_PRIMARY = new SystemRule(
             Rule.warning(
                     "valkey-second-primary",
-                    "after a failover, Sentinels have made another server primary; this one comes back as a primary too, and"
+                    "after a failover, Sentinel has promoted another server; this one restarts as a primary too, and"
                             + " clients write to both",
                     "Redis documentation: Sentinel; bitnami/charts issue 5418"),
             Valkey::alwaysPrimary,
-            "the server starts as a primary without asking the Sentinels beside it",
-            "ask the Sentinels for the primary first, and start with --replicaof if it is another server. StatefulStack.valkey(name)"
+            "the server starts as a primary without querying the Sentinel in its pod",
+            "query Sentinel for the primary first, and start with --replicaof if it is another server. StatefulStack.valkey(name)"
                     + " does so");
 
     static final Releases VALKEY = Releases.of("valkey/valkey:%s", "valkey", "7.2")
@@ -72,7 +72,7 @@ public final class Valkey {
 
     public static final SystemSpec SPEC = spec("valkey", "valkey", "redis");
 
-    /** The same servers, for stacks whose objects are called after Redis. */
+    /** The same spec for stacks whose objects are named after Redis. */
     static final SystemSpec REDIS = spec("redis", "redis", "valkey");
 
     private Valkey() {}
@@ -82,7 +82,7 @@ public final class Valkey {
                 .alike(Valkey::security)
                 .credentials(ValkeyCredentials::of)
                 .health(Valkey::health)
-                // The line names no error: each attempt fills the space that the one before has given back.
+                // The line has no errno: each attempt fills the space that the previous one released.
                 .logMessages(LogMessage.volumeFull("Short write while writing to the AOF file")
                         .until("AOF write error looks solved"))
                 .replicated(Valkey::isReplicated)
@@ -94,24 +94,24 @@ public final class Valkey {
                         // redis/redis and valkey-io/valkey src/rdb.c, src/rdb.h.
                         new Ending(
                                 "Can't handle RDB format version",
-                                "a newer server wrote the data, or Redis 7.4 or later did and this is Valkey 8. Set"
-                                        + " the old image again: this one cannot read the files"),
+                                "a newer server wrote the data, or Redis 7.4 or later did and this is Valkey 8. Roll back to"
+                                        + " the old image: this one cannot read the files"),
                         // redis/redis and valkey-io/valkey src/aof.c loadSingleAppendOnlyFile.
                         new Ending(
                                         "Bad file format reading the append only file|Unexpected end of file reading the append only file",
-                                        "the file of the last writes is damaged. Copy /data away, start the pod with the"
-                                                + " command sleep infinity, and run redis-check-aof --fix: it cuts off all after the damage",
+                                        "the append-only file (AOF) is corrupt. Copy /data to a safe place, start the pod with the command"
+                                                + " sleep infinity, and run redis-check-aof --fix: it discards everything after the damage",
                                         "redis-cli",
                                         "role")
-                                .destructive("Or, as {copy} has the data: delete {pod} and its PVC, and it copies it"))
+                                .destructive("Or, as {copy} has the data: delete {pod} and its PVC, and it does a full resync"))
                 .beginning("", ".memory(\"4Gi\")")
                 .shrinking(Valkey::shrink)
                 .upgrading(Valkey::upgrade)
-                .downgrading(set -> Remedy.fix("keep the version: an older one cannot read the files of a newer one"))
+                .downgrading(set -> Remedy.fix("keep the version: an older server cannot read the files of a newer one"))
                 .rules(IGNORED, FORGETS, SECOND_PRIMARY);
     }
 
-    /** Where the server has its certificate; empty where it speaks no TLS. */
+    /** The directory of the server's certificate; empty without TLS. */
     private static String tls(Server server) {
         for (SystemSpec system : List.of(SPEC, REDIS)) {
             String folder = ValkeyFiles.tls(system.name());
@@ -122,13 +122,13 @@ public final class Valkey {
         return "";
     }
 
-    /** Replicas and Sentinels all have a password or none, and all use TLS or none. */
+    /** Servers and Sentinels must agree on whether they use a password and TLS. */
     private static String security(Server server) {
         return (server.variable("REDISCLI_AUTH") == null ? "without" : "with") + " REDISCLI_AUTH, "
                 + (tls(server).isEmpty() ? "without TLS" : "with TLS");
     }
 
-    /** The image's client finds the password in REDISCLI_AUTH. */
+    /** The image's CLI reads the password from REDISCLI_AUTH. */
     private static Health health(Server server) {
         boolean isSentinel = Nodes.holds(server.container(), "sentinel");
         List<String> program =
@@ -145,21 +145,20 @@ public final class Valkey {
         return Health.of(server.text("name"), program, ValkeyHealth.OF_SERVER, ValkeyHealth::ofServer);
     }
 
-    /** A stack's servers are ready only as the primary, or with all its data. */
+    /** A stack's server is ready only as the primary, or as a fully synced replica. */
     private static boolean isReplicated(Workload set) {
         return set.containers().stream()
                 .anyMatch(container -> Nodes.holds(container, "/etc/valkey/ready.sh")
                         || Nodes.holds(container, "/etc/redis/ready.sh"));
     }
 
-    /** Source: valkey-io/valkey issue 645: the formats part after Redis 7.2. */
+    /** Source: valkey-io/valkey issue 645: the RDB formats diverge after Redis 7.2. */
     private static Remedy upgrade(StatefulSetPair set) {
         Version was = SPEC.version(set.before());
         boolean isOther = runs(set.before(), "redis") && runs(set.after(), "valkey");
         return isOther && was != null && was.isAtLeast(Version.of(7, 4, 0))
-                ? Remedy.fix("keep Redis: Valkey does not read the files of Redis " + was
-                        + ". Make a new set with Valkey, and copy"
-                        + " the keys")
+                ? Remedy.fix("keep Redis: Valkey cannot read the files of Redis " + was
+                        + ". Create a new StatefulSet with Valkey, and copy the keys")
                 : Remedy.steps();
     }
 
@@ -176,11 +175,11 @@ public final class Valkey {
     private static Remedy shrink(StatefulSetPair set) {
         return set.after().replicas() == 1
                 ? Remedy.fix(
-                        "make a new stack with one server, and let it copy the data: the first server may lack the newest")
+                        "create a new stack with one server, and replicate the data to it: the first server may lack the newest writes")
                 : Remedy.steps();
     }
 
-    /** A command or an argument may hand it on. */
+    /** A custom command or argument may pass the variable to the server. */
     private static String ignored(Server server) {
         boolean isStartedByImage =
                 server.container().get("command") == null && server.container().get("args") == null;
@@ -195,7 +194,7 @@ public final class Valkey {
                 : "";
     }
 
-    /** A script may ask the Sentinels. */
+    /** A start script may query the Sentinels, so a server with one is not reported. */
     private static String alwaysPrimary(Server server) {
         String words = server.command("command") + " " + server.command("args");
         boolean hasSentinel = false;

@@ -12,30 +12,30 @@ import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 
-/** Looks for mistakes in the options of Valkey. */
+/** Checks the options of a Valkey stack. */
 final class ValkeyChecks extends ChecksBase {
     private static final Rule LINE = Rule.fatal(
             "valkey-config-illegal",
-            "the server stops at a line that it cannot read",
+            "the server exits on a configuration line that it cannot parse",
             "Valkey documentation: configuration");
     private static final Rule CLUSTER = Rule.error(
             "valkey-cluster-mode",
-            "in cluster mode servers keep each other's addresses, which change with each restart of a pod, and slots must be"
-                    + " moved by hand",
+            "in cluster mode, servers store each other's IP addresses, which change whenever a pod restarts, and slots must be"
+                    + " moved manually",
             "Valkey documentation: cluster tutorial");
 
     private static final Rule IMAGE =
-            Rule.error("valkey-helper-image-unfit", "the pods run its program with its options", "statefulstack");
+            Rule.error("valkey-helper-image-unfit", "the pod's command and configuration are specific to that program", "statefulstack");
     private static final Rule TWO = Rule.warning(
             "valkey-two-servers",
-            "a primary that is cut off goes on taking writes, and all of them are lost",
+            "in a network partition, the old primary keeps accepting writes, and all of them are lost",
             "Valkey documentation: Sentinel, example 1");
 
-    /** Services, probes, scripts and Sentinels have these from the stack. */
+    /** The stack sets these, because Services, probes, scripts and Sentinels depend on them. */
     private static final String COMPUTED =
             "port|tls-port|bind|dir|include|replicaof|slaveof|replica-announce-(ip|port)";
 
-    /** Read when somebody sets a line. */
+    /** Loaded on the first {@code .config}. */
     private static final class Known {
         static final ServerSettings VALKEY = new ServerSettings("Valkey", Severity.WARNING, "valkey");
         static final ServerSettings REDIS = new ServerSettings("Redis", Severity.WARNING, "redis");
@@ -51,12 +51,12 @@ final class ValkeyChecks extends ChecksBase {
         for (Setting<String> proxy : options.given(ValkeyStack.PROXY)) {
             helper(proxy, "haproxy", "haproxy:3.2");
             if (settings.replicas() == 1) {
-                unread(proxy, "clients connect to the single server", "leave it out");
+                unread(proxy, "clients connect to the single server", "remove the call");
             }
         }
         for (Setting<String> exporter : options.given(ValkeyStack.METRICS)) {
             helper(exporter, "redis_exporter", "oliver006/redis_exporter:v1.80.0");
-            ordinal(exporter, "leave it out");
+            ordinal(exporter, "remove the call");
         }
         if (settings.monitoring() != null) {
             ordinal(settings.monitoring(), "call .withoutMonitoring()");
@@ -65,7 +65,7 @@ final class ValkeyChecks extends ChecksBase {
             add(TWO, settings.replicasSetting(), "there are two servers", "use .replicas(3), or .replicas(1)");
         }
         if (options.find(ValkeyStack.WITHOUT_DISK) != null) {
-            unread(settings.saidStorage(), "the servers have no disk", "leave one of the two calls out");
+            unread(settings.saidStorage(), "the servers have no disk", "remove one of the two calls");
         }
     }
 
@@ -85,13 +85,13 @@ final class ValkeyChecks extends ChecksBase {
     private void line(Setting<KeyValue> line) {
         String key = line.get().key();
         if (!key.matches("[a-z0-9._-]+") || line.get().value().indexOf('\n') >= 0) {
-            add(LINE, line, "it is not a key with a value on one line", "write one such as \"maxclients\", \"2000\"");
+            add(LINE, line, "it is not a key with a value on one line", "write a directive such as \"maxclients\", \"2000\"");
         } else if (key.startsWith("cluster-")) {
-            add(CLUSTER, line, "the line is for cluster mode", "leave it out; for more memory, use several stacks");
+            add(CLUSTER, line, "the line is for cluster mode", "remove it; for more memory, use several stacks");
         } else if (key.matches("requirepass|masterauth|primaryauth")) {
             add(LINE, line, "the password would be in a ConfigMap", "call .password(secret, key)");
         } else if (key.matches(COMPUTED)) {
-            add(LINE, line, "Services, probes and Sentinels depend on the computed value", "leave it out");
+            add(LINE, line, "Services, probes and Sentinels depend on the computed value", "remove it");
         } else {
             ImageReference image = settings.imageReference();
             boolean isRedis = image != null && image.lastSegment().equals("redis");

@@ -12,21 +12,21 @@ import dev.statefulstack.stack.Settings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The texts of scripts and configuration. None of them changes with the number of servers above two. */
+/** The scripts and configuration files. Above two servers, none of them depends on the number of servers. */
 final class ValkeyFiles {
-    /** Sentinels, of which two have to agree. */
+    /** The number of Sentinels; their quorum is two. */
     static final int SENTINELS = 3;
 
-    /** Where an empty server answers the others. */
+    /** The port of the bootstrap gate, on which an empty server answers its peers. */
     static final int GATE_PORT = 24680;
 
-    /** The certificate of the authority, in the folder of the others. */
+    /** The CA certificate in the TLS directory. */
     static final String ISSUER = "/ca.crt";
 
-    /** Where the scripts and the configuration are. */
+    /** The directory of the scripts and the configuration. */
     final String folder;
 
-    /** What the names of the image's programs begin with. */
+    /** The prefix of the image's binaries: {@code valkey} or {@code redis}. */
     final String program;
 
     private final String system;
@@ -37,7 +37,7 @@ final class ValkeyFiles {
     /** Source: release notes of Valkey 9.1.0. */
     private final boolean readsNewCertificates;
 
-    /** @param system that the stack's objects are called after */
+    /** @param system what the stack's objects are named after */
     ValkeyFiles(String system, Settings settings) {
         this.system = system;
         this.folder = "/etc/" + system + "/";
@@ -51,7 +51,7 @@ final class ValkeyFiles {
                 program.equals("valkey") && version != null && version.isAtLeast(Version.of(9, 1, 0));
     }
 
-    /** The folder with the certificate. */
+    /** The directory of the certificate. */
     static String tls(String system) {
         return "/etc/" + system + "/tls";
     }
@@ -65,7 +65,7 @@ final class ValkeyFiles {
         return folder + file;
     }
 
-    /** The file with the settings. */
+    /** The path of the configuration file. */
     String settingsFile() {
         return path(system + ".conf");
     }
@@ -75,7 +75,7 @@ final class ValkeyFiles {
         return dns.member(set + "-" + ordinal, Identity.headless(set));
     }
 
-    /** Options of the command-line program, with a space before them. */
+    /** The CLI's options, with a leading space. */
     String cliOptions() {
         return hasTls ? " --tls --cacert " + tls() + ISSUER : "";
     }
@@ -123,12 +123,12 @@ final class ValkeyFiles {
                         hasTls ? listening(GATE_PORT) : "port " + GATE_PORT);
     }
 
-    /** It needs no other script: a single server has it too. */
+    /** Self-contained, because a single server uses it too. */
     String aof() {
         return Template.load("valkey/aof.sh").fill("program", program, "tls", cliOptions());
     }
 
-    /** A script that only needs the others. */
+    /** A script whose only parameter is the directory of the other scripts. */
     String script(String name) {
         return Template.load("valkey/" + name).fill("folder", folder);
     }
@@ -168,30 +168,30 @@ final class ValkeyFiles {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("dir", "/data");
         lines.put("protected-mode", "no");
-        // Saved snapshots would be one more copy. Each write is in this file before it is answered, and on the disk a
+        // RDB snapshots would only duplicate the AOF. Each write is in the AOF before it is acknowledged, and on disk a
         // second later.
         lines.put("save", "\"\"");
         lines.put("appendonly", hasDisk ? "yes" : "no");
         Long memory = Quantities.parseBytes(settings.resources().memory());
         if (memory != null) {
-            // The rest is for copies that a fork writes, and for what replicas and clients have not read yet.
+            // The rest is for copy-on-write during a fork, and for the output buffers of replicas and clients.
             lines.put("maxmemory", Long.toString(memory * 6 / 10));
         }
         if (!hasDisk) {
             lines.put("maxmemory-policy", "allkeys-lru");
         }
-        // A server that is writing its first file ignores SIGTERM without it.
+        // Without it, a server that is writing its initial AOF ignores SIGTERM.
         lines.put("shutdown-on-sigterm", "force");
         if (settings.replicas() > 1) {
             lines.put("repl-diskless-sync-delay", "0");
         }
         if (hasDisk && settings.replicas() > 2) {
-            // A primary that was cut off from all replicas refuses writes after five seconds: they would be lost.
+            // A primary that is partitioned from all replicas rejects writes after five seconds, because they would be lost.
             lines.put("min-replicas-to-write", "1");
             lines.put("min-replicas-max-lag", "5");
         }
         for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
-            // Those that may stand several times differ by their values.
+            // Repeatable directives are told apart by their values.
             String key = line.key().matches(ValkeyStack.REPEATED) ? line.key() + " " + line.value() : line.key();
             lines.put(key, key.equals(line.key()) ? line.value() : "");
         }
@@ -205,7 +205,7 @@ final class ValkeyFiles {
 
     String proxy() {
         boolean counted = hasDisk && settings.replicas() > 2;
-        // A primary that was cut off has no replica in step.
+        // A partitioned primary has no replica in sync.
         String expected = counted
                 ? "  tcp-check expect rstring \"role:master\\r\\nconnected_slaves:[0-9]+\\r\\nmin_slaves_good_slaves:[1-9]\""
                 : "  tcp-check expect string role:master";
@@ -216,7 +216,7 @@ final class ValkeyFiles {
                         "tls",
                         hasTls ? " check-ssl verify required ca-file " + tls() + ISSUER : "",
                         "servers",
-                        // As many as a stack may get without a change here.
+                        // Spare slots, so that scaling up to nine servers does not change this file.
                         Integer.toString(Math.max(9, settings.replicas())),
                         "headless",
                         settings.dns().service(Identity.headless(settings.name())));

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the answer to {@code INFO} proves. */
+/** Derives facts from the output of {@code INFO}. */
 final class ValkeyHealth {
     private static final String REFUSED = "max number of clients reached";
 
@@ -25,12 +25,12 @@ final class ValkeyHealth {
         boolean isPrimary = "master".equals(info.get("role"));
         List<Fact> facts = new ArrayList<>();
         if (answer.contains(REFUSED)) {
-            facts.add(Fact.cause("no connection is free")
+            facts.add(Fact.cause("all connection slots are in use")
                     .why("new clients are refused. Shrink the applications' connection pools, or raise maxclients"));
         }
         if ("err".equals(info.get("aof_last_write_status"))) {
             facts.add(Fact.problem("it cannot write its append-only file (aof_last_write_status:err)")
-                    .why("it refuses writes until its volume takes them again"));
+                    .why("it refuses writes until its volume is writable again"));
         }
         if ("down".equals(info.get("master_link_status"))) {
             facts.add(Fact.problem("master_link_status:down"));

@@ -12,21 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which options of the stack stand for what servers of Valkey or Redis have in manifests that run already. Those of Bitnami's
- * charts have other roles, so a new cluster beside them copies their data.
+ * Translates existing Valkey or Redis manifests into the stack's options. Bitnami's charts assign roles differently, so they are
+ * migrated by replicating their data to a new cluster.
  */
 public final class ValkeyImport extends ImportBase<ValkeyStack> {
     public ValkeyImport() {
         super(Valkey.SPEC, ValkeyStack::named, (stack, release) -> stack, "");
     }
 
-    /** Both run from one stack. */
+    /** One stack covers both. */
     @Override
     protected List<String> labels() {
         return List.of("valkey", "redis");
     }
 
-    /** It has Sentinels and an exporter in pods of their own. */
+    /** The stack runs Sentinels and exporters in separate pods. */
     @Override
     protected boolean hasOwn(String container) {
         return container.matches("sentinel|metrics");
@@ -38,11 +38,11 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
         String name = main.set().name();
         int servers = main.replicas();
         if (main.isBitnami()) {
-            // Its Services have names that the stack's would have.
+            // The chart's Services already use the names that the stack's would get.
             name = "new-" + name.replaceFirst("-(master|primary|replicas|node)$", "");
             servers = sets.stream().mapToInt(Member::replicas).sum();
         }
-        // Selectors cannot change, and a stack's are called after one of both.
+        // Selectors are immutable, and a stack's selectors contain either valkey or redis.
         Calls calls = new Calls(isRedis(main) ? "redis" : "valkey", name);
         CommonOptions common = new CommonOptions(main, calls);
         calls.addText("namespace", main.set().namespace());
@@ -58,16 +58,16 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
         input.replaceRelease(main.set(), main.label("instance"));
         if (main.isBitnami()) {
             calls.note(
-                    "the data: the new cluster copies it. See the page about Valkey and Redis from Bitnami's charts");
+                    "the data: the new cluster replicates it. See the migration guide for Bitnami's charts");
             calls.note("the commands that the chart disables, FLUSHALL and FLUSHDB: call"
                     + " .config(\"rename-command\", \"FLUSHALL \\\"\\\"\") for each");
             calls.note("lines of commonConfiguration: add each with .config(key, value)");
-            calls.note("a Service for the primary: call .proxy(\"haproxy:3.2\") for clients that do not ask Sentinels");
+            calls.note("a Service for the primary: call .proxy(\"haproxy:3.2\") for clients that do not support Sentinel");
             if (Nodes.named(main.set().containers(), "metrics") != null) {
                 calls.note("metrics: call .metrics(\"oliver006/redis_exporter:v1.80.0\")");
             }
         } else {
-            calls.note("lines of your own in the configuration file: add each with .config(key, value)");
+            calls.note("custom lines in the configuration file: add each with .config(key, value)");
         }
         return calls;
     }

@@ -6,23 +6,23 @@ import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
 import java.util.List;
 
-/** Alerts and panels for the exporters, each of which has the number of its server. Source: oliver006/redis_exporter v1.86.0. */
+/** Alerts and panels for the exporters, each of which has its server's ordinal. Source: oliver006/redis_exporter v1.86.0. */
 final class ValkeySignals {
     private static final List<Alert> ALERTS = List.of(
             Alert.critical(
                     "NoPrimary",
                     3,
                     "count(redis_up{$own})\nunless on () redis_instance_info{$own,role=\"master\"}"
-                            // The exporter of the primary may be away.
+                            // The primary's exporter may be down.
                             + "\nunless on () redis_master_link_up{$own} == 1",
-                    "No server answers as the primary.",
-                    "Clients cannot write. Two Sentinels must run to choose a new one."),
+                    "No server is the primary.",
+                    "Clients cannot write. A failover needs two running Sentinels."),
             Alert.warning(
                             "ReplicaCutOff",
                             5,
                             "min by (pod) (redis_master_link_up{$own}) == 0",
-                            "The server of {{ $labels.pod }} gets nothing from the primary.",
-                            "Its data grows old, and it cannot take over without a loss.")
+                            "The replica monitored by {{ $labels.pod }} has lost its link to the primary.",
+                            "It serves stale data, and a failover to it loses writes.")
                     .exceptInUpdates(),
 
             // A cache is meant to be full.
@@ -31,14 +31,14 @@ final class ValkeySignals {
                     5,
                     "redis_memory_used_bytes{$own} / (redis_memory_max_bytes{$own} > 0) > 0.9\nand on (pod)"
                             + " redis_instance_info{$own,maxmemory_policy=\"noeviction\"}",
-                    "The server of {{ $labels.pod }} uses more than 90% of maxmemory.",
+                    "The server monitored by {{ $labels.pod }} uses more than 90% of maxmemory.",
                     "At the limit, it refuses writes. Delete keys, or raise .memory(...)."),
             Alert.critical(
                     "ConnectionsRefused",
                     2,
                     "increase(redis_rejected_connections_total{$own}[5m]) > 0",
-                    "The server of {{ $labels.pod }} has reached maxclients.",
-                    "New clients get errors. Look for one that does not close its connections."));
+                    "The server monitored by {{ $labels.pod }} has reached maxclients.",
+                    "New connections are rejected. Look for a client that leaks connections."));
 
     private static final List<Panel> PANELS = List.of(
             Panel.ofPods("Commands", Unit.PER_SECOND, Panel.rate("redis_commands_processed_total{$own}")),
