@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what two trees have in common once. Manifests of many stacks differ in little but names, so thousands of them fit
- * into memory where each is compared with one that is there already.
+ * Shares equal subtrees between two trees. The manifests of many stacks differ in little but names, so thousands of them fit
+ * in memory if each is deduplicated against an earlier one.
  */
 public final class SharedParts {
     private SharedParts() {}
 
-    /** A tree that is equal to the first one, and uses the second one's nodes where those are equal at the same place. */
+    /** A tree that equals the first one, and reuses the second one's nodes wherever they are equal at the same path. */
     public static MapNode of(MapNode tree, MapNode other) {
         return (MapNode) shared(tree, other);
     }
@@ -58,7 +58,7 @@ public final class SharedParts {
         return index < list.size() ? list.get(index) : null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // they are shared already where they are equal
+    @SuppressWarnings("ReferenceEquality") // equal elements are already the same instance
     private static <T> boolean isSame(List<T> some, List<T> others) {
         if (some.size() != others.size()) {
             return false;

@@ -1,4 +1,4 @@
-/** Ordered nodes with positions: what a manifest is between objects and text. */
+/** The syntax tree of a manifest: ordered maps, lists and scalars with their source positions. */
 @NullMarked
 package dev.statefulstack.tree;
 

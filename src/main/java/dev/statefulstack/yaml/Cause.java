@@ -9,18 +9,17 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * Why a text cannot be read: what people and tools leave in a file without meaning to, at which a reader of YAML stumbles
- * and names something else; or what the library says.
+ * Explains a syntax error. Recognizes common accidents, such as conflict markers or pasted kubectl output, for which the
+ * parser's own message is misleading; otherwise passes that message on.
  */
 final class Cause {
-    static final String MEND = "fix the YAML here; kubectl refuses it too";
-
-    /** At the beginning of a line, where no text behind {@code |} has anything. */
+    static final String MEND = "fix the YAML here; kubectl rejects it too";
+    /** Matches only in the first column, which is never part of a block scalar. */
     private static final Pattern LEFT_BEHIND = Pattern.compile(
             "(?m)^(?:(?<conflict><{7} |={7}$|>{7} )|(?<fence>`{3}|~{3})|(?<kubectl>Error from server|error: |Warning: "
                     + "|[EIW][0-9]{4} [0-9:.]+ |Unable to connect to the server|The connection to the server ))");
 
-    /** Where a space would have a meaning. In the middle of a text, people want what they typed. */
+    /** Matches only where a space would be syntax. Inside a string, such a character may be intended. */
     private static final Pattern LOOKALIKE = Pattern.compile("(?m)(?:^|[ :-])(?<blank>[" + Lookalike.ALL + "])");
 
     /** A comment of JavaScript or JSONC, first in the document or in its line. */
@@ -28,7 +27,7 @@ final class Cause {
 
     private Cause() {}
 
-    /** What is wrong where the library stopped. */
+    /** Explains the parser's exception. */
     static YamlProblem of(Chunk chunk, MarkedYAMLException e) {
         String problem = String.valueOf(e.getProblem()).strip();
         String context = e.getContext();
@@ -45,7 +44,7 @@ final class Cause {
         String first = start.getPointer() < text.length ? Character.toString(text[start.getPointer()]) : "";
         if (first.equals("*") || (first.matches("[@`%]") && problem.contains("cannot start any token"))) {
             return problem(
-                    chunk, start, "a text that begins with " + first + " needs quotes", "put it into double quotes");
+                    chunk, start, "a string that begins with " + first + " needs quotes", "put it in double quotes");
         }
         if (problem.contains("\\t(TAB)")) {
             return problem(chunk, mark, "there is a tab where only spaces are allowed", "indent with spaces");
@@ -54,35 +53,35 @@ final class Cause {
             return problem(
                     chunk,
                     mark,
-                    "there is a ': ' in a text without quotes, or the line has the wrong indentation",
-                    "quote the text, or align the line with its neighbours");
+                    "there is a ': ' in an unquoted string, or the line has the wrong indentation",
+                    "quote the string, or align the line with its neighbours");
         }
         return problem(chunk, mark, (context == null ? "" : context.strip() + ": ") + problem, MEND);
     }
 
     /**
-     * The accident that explains why a document cannot be read; null where there is none.
+     * The accident that explains why a document cannot be parsed; null if there is none.
      *
-     * @param line where the reader stopped, counted from 0
+     * @param line where the parser stopped, counted from 0
      */
     static @Nullable YamlProblem accident(Chunk chunk, int line) {
         String text = chunk.text();
-        // The reader often notices only in the line below, or names the line above.
+        // The parser often reports the line below or above the mistake.
         int start = lineStart(text, line - 1);
         int end = lineStart(text, line + 2);
         Matcher left = LEFT_BEHIND.matcher(text).region(start, end);
         if (left.find()) {
             if (left.group("conflict") != null) {
                 return problem(
-                        chunk, left.start(), "a merge conflict is left here", "keep one side, and remove git's marks");
+                        chunk, left.start(), "this is an unresolved merge conflict", "keep one side, and remove the conflict markers");
             }
             return left.group("fence") != null
                     ? problem(chunk, left.start(), "this is a Markdown fence, not YAML", "remove the line")
                     : problem(
                             chunk,
                             left.start(),
-                            "this line is a message of kubectl",
-                            "remove it; without 2>&1 it does not get into the file");
+                            "this line is a message from kubectl",
+                            "remove it; without 2>&1, such messages stay out of the file");
         }
         Matcher comment = SLASH_COMMENT.matcher(text);
         // Such a comment at the top continues as a plain scalar, so the parser fails any number of lines later.
@@ -92,7 +91,7 @@ final class Cause {
                     chunk,
                     comment.start("slashes"),
                     comment.group("slashes")
-                            + " does not begin a comment: JSON has no comments, and those of YAML begin with #",
+                            + " does not begin a comment: JSON has no comments, and YAML comments begin with #",
                     "remove the comment");
         }
         Matcher blank = LOOKALIKE.matcher(text).region(start, end);
@@ -114,7 +113,7 @@ final class Cause {
         return start;
     }
 
-    /** What stands in a file only by accident, and what every reader refuses (YAML 1.1, 5.1). */
+    /** Finds a control character, which every parser rejects (YAML 1.1, 5.1). */
     static @Nullable YamlProblem controlCharacter(Chunk chunk) {
         String content = chunk.text();
         for (int i = 0; i < content.length(); i++) {

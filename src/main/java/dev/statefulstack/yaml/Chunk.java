@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The text of one document, and where it begins.
  *
- * <p>kubectl cuts a file at lines that begin with {@code ---} before it reads any YAML (apimachinery
- * pkg/util/yaml/decoder.go, YAMLReader), so what is wrong with one document leaves the others alone.
+ * <p>kubectl splits a file at lines that begin with {@code ---} before it parses any YAML (apimachinery
+ * pkg/util/yaml/decoder.go, YAMLReader), so an error in one document does not affect the others.
  *
  * @param line of the first character, counted from 1
  * @param column of the first character, counted from 0
@@ -16,12 +16,12 @@ import java.util.List;
 record Chunk(String file, String text, int line, int column) {
     private static final String SOURCE = "# Source:";
 
-    /** A text that begins with a line. */
+    /** A chunk that begins in the first column. */
     Chunk(String file, String text, int line) {
         this(file, text, line, 0);
     }
 
-    /** A place, by line and column within the text, both counted from 0. */
+    /** The file position of a line and column within the chunk, both counted from 0. */
     Position position(int line, int column) {
         return new Position(file, this.line + line, (line == 0 ? this.column : 0) + column + 1);
     }
@@ -36,7 +36,7 @@ record Chunk(String file, String text, int line, int column) {
         return position(line, text.codePointCount(start, index));
     }
 
-    /** The place of the first character that is neither blank nor comment. */
+    /** The position of the first character that is neither whitespace nor comment. */
     Position contentPosition() {
         return positionOf(contentStart(0));
     }
@@ -69,7 +69,7 @@ record Chunk(String file, String text, int line, int column) {
     }
 
     /**
-     * The documents of the text: several where it is JSON. kubectl goes on reading JSON where a text begins with it
+     * The documents in the chunk: several if it is a JSON stream. kubectl keeps parsing JSON if the input begins with it
      * (apimachinery pkg/util/yaml/decoder.go, YAMLOrJSONDecoder).
      */
     List<Chunk> documents() {
@@ -104,7 +104,7 @@ record Chunk(String file, String text, int line, int column) {
         return documents;
     }
 
-    /** The index of the first character from there on that is neither blank nor comment. */
+    /** The index of the next character that is neither whitespace nor comment. */
     private int contentStart(int from) {
         int at = from;
         while (at < text.length() && (text.charAt(at) == '#' || Character.isWhitespace(text.charAt(at)))) {

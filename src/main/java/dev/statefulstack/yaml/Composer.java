@@ -21,14 +21,14 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.ParserImpl;
 
-/** Makes the tree of one document out of the library's events: types, merges and doubles as Kubernetes' reader has them. */
+/** Builds the tree of one document from SnakeYAML's events, treating types, merge keys and duplicate keys as Kubernetes does. */
 final class Composer {
-    /** The part of the tag that tells YAML's own types. */
+    /** The prefix of YAML's standard tags. */
     private static final String YAML_TAG = "tag:yaml.org,2002:";
 
     private static final String MERGE = "<<";
 
-    /** From here on a map is looked through by a hash. */
+    /** Maps with at least this many entries get a hash index. */
     private static final int LARGE = 16;
 
     private final Chunk chunk;
@@ -38,13 +38,13 @@ final class Composer {
     private final Map<String, Anchor> anchors = new HashMap<>();
 
     /**
-     * What an anchor stands for; null while it is being read.
+     * The node of an anchor; null while it is being parsed.
      *
      * @param weight the number of nodes, counted with repetition
      */
     private record Anchor(@Nullable Node node, int weight) {}
 
-    /** Thrown here and caught by the reader. */
+    /** Aborts the document; {@link YamlReader} catches it. */
     static final class Refusal extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -78,7 +78,7 @@ final class Composer {
         }
         parser.getEvent();
         Node root = node(0);
-        // Reads to the end of the document, where a last mistake may hide.
+        // Parses to the end of the document, which may reveal another error.
         parser.peekEvent();
         return root;
     }
@@ -122,8 +122,8 @@ final class Composer {
             throw refusal(
                     YamlProblem.Kind.SYNTAX,
                     position,
-                    anchor == null ? "there is no anchor &" + name : "what &" + name + " refers to contains itself",
-                    "write out what is meant");
+                    anchor == null ? "there is no anchor &" + name : "the anchor &" + name + " contains an alias of itself",
+                    "replace the alias with its value");
         }
         limits.addAliased(anchor.weight(), position);
         return anchor.node();
@@ -166,7 +166,7 @@ final class Composer {
         return new MapNode(entries.list, position);
     }
 
-    /** Kubernetes' reader merges where the mark stands: later keys win, earlier ones lose. */
+    /** Kubernetes' parser merges at the position of {@code <<}: later keys override merged ones, which override earlier ones. */
     private void merge(Node value, Position position, Entries entries) throws Refusal {
         if (value instanceof MapNode map) {
             for (MapNode.Entry entry : map.entries()) {
@@ -182,7 +182,7 @@ final class Composer {
                     YamlProblem.Kind.SYNTAX,
                     position,
                     "the value that << merges is not a map",
-                    "name the anchor of a map, or quote the key");
+                    "use the alias of a map, or quote the key");
         }
     }
 
@@ -213,8 +213,8 @@ final class Composer {
             throw refusal(
                     YamlProblem.Kind.SYNTAX,
                     position,
-                    "the first line of this text begins with a tab, so its indentation is not known",
-                    "say by how many spaces the text is indented below its key, such as |2");
+                    "the first line of this block scalar begins with a tab, so its indentation is unknown",
+                    "add an indentation indicator, such as |2");
         }
         String tag = event.getTag();
         boolean resolved = tag == null ? event.isPlain() : isOfYaml(tag) && !tag.equals(YAML_TAG + "str");
@@ -227,12 +227,12 @@ final class Composer {
                     YamlProblem.Kind.SYNTAX,
                     position,
                     "'" + text + "' is a number that JSON cannot represent",
-                    "quote it where a text is meant");
+                    "quote it if it is meant as a string");
         }
         return scalar;
     }
 
-    /** Kubernetes' reader refuses a tab there (goyaml.v2/scannerc.go, yaml_parser_scan_block_scalar_breaks). */
+    /** Kubernetes' parser rejects a tab there (goyaml.v2/scannerc.go, yaml_parser_scan_block_scalar_breaks). */
     private static boolean hasTabAsIndentation(ScalarEvent event) {
         if (event.getScalarStyle() != DumperOptions.ScalarStyle.LITERAL
                 && event.getScalarStyle() != DumperOptions.ScalarStyle.FOLDED) {
@@ -259,7 +259,7 @@ final class Composer {
         return at < file.length && file[at] >= '0' && file[at] <= '9';
     }
 
-    /** The column, counted from 1, in which the lines of the text behind {@code |} begin; 0 where it has none. */
+    /** The column, counted from 1, at which the lines of a literal block begin; 0 if it is empty. */
     private static int indent(ScalarEvent event) {
         Mark mark = event.getStartMark();
         int[] file = mark.getBuffer();
@@ -277,7 +277,7 @@ final class Composer {
         return at < file.length && !text.isBlank() ? at - start - own + 1 : 0;
     }
 
-    /** Tags that nobody knows make a string of what they stand before. */
+    /** A scalar with any other tag is a string. */
     private static boolean isOfYaml(String tag) {
         return switch (tag) {
             case YAML_TAG + "int", YAML_TAG + "float", YAML_TAG + "bool", YAML_TAG + "null" -> true;
@@ -293,7 +293,7 @@ final class Composer {
         return new Refusal(new YamlProblem(kind, position, what, fix));
     }
 
-    /** Entries in order; a later one takes the place of an earlier one with its key. */
+    /** Entries in order; a duplicate key replaces the earlier entry in place. */
     private static final class Entries {
         private final List<MapNode.Entry> list = new ArrayList<>();
         private @Nullable Map<String, Integer> places;

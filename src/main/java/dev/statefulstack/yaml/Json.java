@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes maps, lists, texts, numbers, truth values and null as JSON, for programs that read reports. */
+/** Writes maps, lists, strings, numbers, booleans and null as JSON. */
 public final class Json {
     private final StringBuilder out = new StringBuilder();
 
@@ -20,7 +20,7 @@ public final class Json {
         return object;
     }
 
-    /** The value, indented by two blanks a level, with a line end. */
+    /** The value, indented by two spaces per level, with a final line break. */
     public static String write(Object value) {
         Json json = new Json();
         json.value(value, 0);

@@ -8,14 +8,14 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What kubectl, Helm and the API server make of a plain scalar: YAML 1.1 with Go's numbers. Source: sigs.k8s.io/yaml,
- * goyaml.v2/resolve.go; dates stay text there, base 60 is not known, underscores in numbers vanish.
+ * How kubectl, Helm and the API server resolve a plain scalar: YAML 1.1 with Go's numbers. Source: sigs.k8s.io/yaml,
+ * goyaml.v2/resolve.go; dates stay strings, base 60 is not supported, and underscores in numbers are ignored.
  */
 final class KubernetesScalars {
     private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
     private static final BigInteger MOST = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
-    /** More digits than any number that a float holds; a longer text is none, and would take long to convert. */
+    /** More digits than any float has. A longer scalar is not a number, and would be slow to convert. */
     private static final int LONGEST_NUMBER = 400;
 
     private KubernetesScalars() {}
@@ -52,7 +52,7 @@ final class KubernetesScalars {
         }
     }
 
-    /** Whether the value is one that JSON has no word for. */
+    /** Whether it is NaN or infinity, which JSON cannot represent. */
     static boolean isOutsideOfJson(ScalarNode scalar) {
         return scalar.kind() == Kind.FLOAT
                 && !Character.isDigit(scalar.text().charAt(scalar.text().length() - 1));
@@ -72,7 +72,7 @@ final class KubernetesScalars {
         return isDecimal(text) ? decimal(Double.parseDouble(text), plain, position) : null;
     }
 
-    /** strconv.ParseInt with base 0: the prefix tells the base. */
+    /** strconv.ParseInt with base 0: the prefix determines the base. */
     private static @Nullable BigInteger integer(String text) {
         boolean negative = text.startsWith("-");
         int start = negative || text.startsWith("+") ? 1 : 0;

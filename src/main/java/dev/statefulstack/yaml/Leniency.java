@@ -4,25 +4,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What Kubernetes' reader takes and the library does not. The library stops at each, which tells where they are; the text
- * is changed there, and keeps its length, so that all places stay right.
+ * Repairs input that Kubernetes' parser accepts and SnakeYAML rejects. SnakeYAML's error gives the position; the text is
+ * changed there without changing its length, so that all positions stay correct.
  *
  * <p>Source: sigs.k8s.io/yaml goyaml.v2/scannerc.go.
  */
 final class Leniency {
-    /** Stands for the backslash before a character that needs none. Unicode will never make it a letter. */
+    /** A placeholder for a redundant backslash. It is a Unicode noncharacter, so real text does not contain it. */
     private static final char NO_BACKSLASH = '\uFDD0';
 
-    /** The beginning of a line up to the marks of lists and keys; behind these, a tab would be indentation. */
+    /** The start of a line up to its list and key indicators; a tab after these would be indentation. */
     private static final Pattern MARKS = Pattern.compile("[ \\t]*(?:[-?:][ \\t]+)*(?:[-?:][ \\t]*)?");
 
-    /** A key or an item with a text without quotes that may go on in the next line. */
+    /** A key or a list item with a plain scalar that may continue on the next line. */
     private static final Pattern PLAIN =
             Pattern.compile("(?<marks> *(?:- +)*)(?:[^\\s#].*?: +)?+[^\\s\"'\\[\\]{}|>&*!#%@`].*");
 
     private Leniency() {}
 
-    /** Changes the text where the library stopped; false where Kubernetes' reader stops as well. */
+    /** Repairs the text where SnakeYAML stopped; returns false if Kubernetes' parser rejects it too. */
     static boolean mend(StringBuilder text, int at) {
         if (at <= 0 || at >= text.length()) {
             return false;
@@ -58,7 +58,7 @@ final class Leniency {
         return true;
     }
 
-    /** Whether the line goes on with a text without quotes, or is an empty one behind it. */
+    /** Whether the line continues a plain scalar, or is an empty line after one. */
     private static boolean continues(StringBuilder text, int line, int column) {
         int end = line;
         int start = line;
@@ -71,7 +71,7 @@ final class Leniency {
         return plain.matches() && !last.contains(" #") && !last.endsWith(":") && column > plain.end("marks");
     }
 
-    /** To the end of the quotes: each costs another look at the whole text. */
+    /** Repairs all escapes up to the closing quote at once, because each repair costs another parse. */
     private static void escapes(StringBuilder text, int from) {
         for (int i = from - 1; i + 1 < text.length() && text.charAt(i) != '"'; i++) {
             if (text.charAt(i) == '\\') {
@@ -84,14 +84,14 @@ final class Leniency {
         }
     }
 
-    /** The text that was meant, once the library has read it. */
+    /** Removes the placeholders from a parsed scalar. */
     static String read(String text) {
         return text.indexOf(NO_BACKSLASH) < 0
                 ? text
                 : text.replace(NO_BACKSLASH + "'", "'").replace(NO_BACKSLASH + "\t", "\t");
     }
 
-    /** Without the two things that JSON allows and the library does not know: tabs between values, and {@code \\/}. */
+    /** Removes the two things that JSON allows and SnakeYAML rejects: tabs between values, and {@code \\/}. */
     static String json(String json) {
         if (json.indexOf('\t') < 0 && !json.contains("\\/")) {
             return json;

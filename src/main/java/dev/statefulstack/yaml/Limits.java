@@ -3,23 +3,23 @@ package dev.statefulstack.yaml;
 import dev.statefulstack.tree.Position;
 
 /**
- * How much of one file is read. Far more than people write, charts give or kubectl prints of a large cluster, and little
+ * The limits for one file. They are far above handwritten files, chart output and kubectl dumps of large clusters, and low
  * enough that a hostile file costs seconds and a gigabyte at most.
  */
 final class Limits {
     static final int BYTES = 64 << 20;
 
-    /** What kubectl prints of ten thousand pods has less. */
+    /** A kubectl dump of ten thousand pods has fewer. */
     private static final int NODES = 5_000_000;
 
-    /** What aliases stand for counts each time, so that a few lines cannot stand for millions (billion laughs). */
+    /** Every use of an alias counts its whole expansion, to stop the billion laughs attack. */
     private static final int ALIASED = 2_000_000;
 
     static final int DEPTH = 200;
 
     static final int DOCUMENTS = 100_000;
 
-    /** Further ones would tell nothing new. */
+    /** Further problems would add nothing new. */
     static final int PROBLEMS = 100;
 
     private int nodes;
@@ -29,7 +29,7 @@ final class Limits {
         return nodes;
     }
 
-    /** Goes back to a number of before, as the same text is read once more. */
+    /** Resets the node count before the same text is parsed again. */
     void readAgain(int before) {
         nodes = before;
     }
@@ -45,8 +45,8 @@ final class Limits {
         if (more > Math.min(ALIASED - aliased, NODES - nodes)) {
             throw refusal(
                     position,
-                    "the file's aliases stand for more than " + ALIASED + " values",
-                    "split the file, or write out what the aliases stand for");
+                    "the file's aliases expand to more than " + ALIASED + " values",
+                    "split the file, or replace the aliases with their values");
         }
         nodes += more;
         aliased += more;

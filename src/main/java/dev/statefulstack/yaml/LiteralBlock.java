@@ -1,10 +1,10 @@
 package dev.statefulstack.yaml;
 
-/** Writes a text of several lines as it is, behind {@code |}. */
+/** Writes a multi-line string as a literal block ({@code |}). */
 final class LiteralBlock {
     private LiteralBlock() {}
 
-    /** Expects a text for which {@link Scalars} chose this form: one with something visible in it. */
+    /** Expects a string for which {@link Scalars} chose this form, so it has a visible character. */
     static void write(String text, int indent, StringBuilder out) {
         header(text, out);
         int start = 0;
@@ -33,7 +33,7 @@ final class LiteralBlock {
         out.append('\n');
     }
 
-    /** Readers take the indentation from the first line that is not empty: its own blanks would count. */
+    /** Parsers infer the indentation from the first non-empty line, so its leading whitespace needs an indicator. */
     private static boolean startsWithBlank(String text) {
         int first = 0;
         while (text.charAt(first) == '\n') {

@@ -3,8 +3,8 @@ package dev.statefulstack.yaml;
 import java.util.Locale;
 
 /**
- * Characters that look like a blank, or like nothing, and come along when people copy from web pages and chats. To
- * Kubernetes' reader they are letters.
+ * Characters that look like a space or are invisible, and are often pasted from web pages and chats. Kubernetes' parser
+ * treats them as ordinary characters.
  */
 public final class Lookalike {
     public static final String FIX = "type a space in its place";
@@ -14,7 +14,7 @@ public final class Lookalike {
 
     private Lookalike() {}
 
-    /** Says which one a text has; empty where it has none. */
+    /** Describes the first one in a string; empty if there is none. */
     public static String in(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (ALL.indexOf(text.charAt(i)) >= 0) {

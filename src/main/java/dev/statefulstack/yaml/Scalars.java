@@ -5,7 +5,7 @@ package dev.statefulstack.yaml;
  *
  * <p>The readers are those of YAML 1.1 (snakeyaml, PyYAML), of YAML 1.2 (core and JSON schema) and Kubernetes' own
  * (go-yaml v2, resolve.go), plus whatever Kubernetes' KYAML printer calls ambiguous (KEP-5295). Where they differ, or
- * where their patterns are long, the rule here is the shorter and stricter one: a quote too many harms nobody.
+ * where their patterns are long, the rule here is the shorter and stricter one: unnecessary quotes do no harm.
  */
 final class Scalars {
     enum Form {
@@ -16,7 +16,7 @@ final class Scalars {
         UNWRITABLE
     }
 
-    // What a character says about the string that it stands in.
+    // Traits of a character anywhere in a string.
     private static final int DIGIT = 1;
     private static final int LETTER = 1 << 1;
     private static final int OUTSIDE_NUMBERS = 1 << 2;
@@ -28,7 +28,7 @@ final class Scalars {
     private static final int NEVER_PLAIN = 1 << 8;
     private static final int ESCAPED = 1 << 9;
     private static final int HALF_PAIR = 1 << 10;
-    // What it says when it comes first.
+    // Traits of the first character.
     private static final int INDICATOR = 1 << 11;
     private static final int NUMBER_START = 1 << 12;
     private static final int WORD_START = 1 << 13;
@@ -38,7 +38,7 @@ final class Scalars {
 
     private static final String NUMBER_STARTS = "0123456789+-._";
 
-    /** YAML 1.2.2, 5.3. The dash is missing: before anything but a blank it is none. */
+    /** YAML 1.2.2, 5.3. The dash is omitted: it is an indicator only before a space. */
     private static final String INDICATORS = "?:,[]{}#&*!|>'\"%@`";
 
     /** In any case, with or without a sign and a dot before them. {@code =} and {@code <<} are types of YAML 1.1. */
@@ -80,7 +80,7 @@ final class Scalars {
         return plain ? Form.PLAIN : Form.QUOTED;
     }
 
-    /** Whether a character cannot stand for itself in a document, or should not because it hides in review. */
+    /** Whether a character must be escaped, or should be because it is invisible in code review. */
     static boolean isEscapedInQuotes(char c) {
         return ((c < 128 ? ASCII[c] : wideTraits(c)) & (ESCAPED | NEVER_PLAIN | LINE_FEED)) != 0;
     }
@@ -89,7 +89,7 @@ final class Scalars {
         return startsLikeSyntax(text) || endsLikeSyntax(text) || ((seen & BLANK) != 0 && hasSyntaxInside(text, seen));
     }
 
-    /** The document markers count as soon as they begin a line: kubectl cuts a file before it reads YAML. */
+    /** Document markers count even as a prefix: kubectl splits a file before it parses YAML. */
     private static boolean startsLikeSyntax(String text) {
         return is(INDICATOR, text.charAt(0))
                 || text.startsWith("- ")
@@ -176,7 +176,7 @@ final class Scalars {
         return wideTraits(c);
     }
 
-    /** Ranges and no {@link Character#getType}: that one follows the Unicode version of the JVM, our bytes must not. */
+    /** Uses fixed ranges: {@link Character#getType} depends on the JVM's Unicode version, and the output must not. */
     private static int wideTraits(char c) {
         if (c < 0xA0 || isLineEndOrBidiControl(c) || c == 0xFEFF || c >= 0xFFFE) {
             return ESCAPED | VISIBLE;

@@ -4,20 +4,20 @@ import dev.statefulstack.files.FileText;
 import java.util.regex.Pattern;
 
 /**
- * A file to look at, or what came through standard input.
+ * The content of a file or of standard input.
  *
  * @param name as the user named it, for positions
- * @param bytes the content, up to one byte more than is ever looked at
- * @param asked whether the user named this very file, and not a folder or pattern that it was found by
+ * @param bytes the content, truncated one byte after the size limit
+ * @param asked whether the user named this file explicitly, as opposed to a folder or pattern that matches it
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares files
+@SuppressWarnings("ArrayRecordComponent") // sources are never compared
 public record Source(String name, byte[] bytes, boolean asked) {
     private static final Pattern KIND = Pattern.compile("apiVersion[\"']?[ \\t]*:|(?m)^[ \\t{\"]*kind\"?[ \\t]*:");
 
-    /** Settings of tools name their own schema, and may speak of manifests. */
+    /** Configuration files of tools declare a schema, and may mention manifests. */
     private static final String SCHEMA = "\"$schema\"";
 
-    /** Whether somebody expects it to be read. Others in a folder, such as settings of tools, may be no YAML at all. */
+    /** Whether it was named explicitly or looks like a manifest. Other files in a folder may not be YAML at all. */
     public boolean isMeantAsManifest() {
         String text = asked ? "" : FileText.of(bytes).text();
         return text.isEmpty() || (KIND.matcher(text).find() && !text.contains(SCHEMA));

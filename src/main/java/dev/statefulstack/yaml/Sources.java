@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds and reads files: those that are named, those in folders, and those that a pattern matches. */
 public final class Sources {
-    /** Deeper folders are left out. */
+    /** Deeper folders are skipped. */
     private static final int DEPTH = 64;
 
     private final List<Source> sources = new ArrayList<>();
@@ -152,7 +152,7 @@ public final class Sources {
                 && name.toString().length() > 2;
     }
 
-    /** Whether a file of a folder is a manifest by its path in there. What begins with a dot belongs to tools. */
+    /** Whether a relative path in a folder can be a manifest. Hidden files and folders belong to tools. */
     public static boolean isManifest(String path) {
         String name = path.toLowerCase(Locale.ROOT);
         return !name.startsWith(".")
@@ -179,7 +179,7 @@ public final class Sources {
         }
         String message = e.getMessage();
         return e instanceof AccessDeniedException
-                ? "it may not be read"
+                ? "permission denied"
                 : message == null ? e.getClass().getSimpleName() : message;
     }
 }

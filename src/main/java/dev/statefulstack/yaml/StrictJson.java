@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with a text as JSON. YAML also allows commas at the end, comments and texts without quotes; but kubectl up
+ * Validates strict JSON. YAML also allows trailing commas, comments and unquoted strings, but kubectl up
  * to version 1.32 reads a file that begins with a brace as JSON only, to its end (apimachinery 0.32
  * pkg/util/yaml/decoder.go, YAMLOrJSONDecoder).
  */
@@ -28,7 +28,7 @@ public final class StrictJson {
     record Fault(int at, String what, String fix) {}
 
     /**
-     * What is known of one JSON object.
+     * The result of validating one JSON object.
      *
      * @param problem the first fault with its line and column; empty if there is none
      * @param fix for that fault
@@ -57,7 +57,7 @@ public final class StrictJson {
         this.literal = LITERAL.matcher(text);
     }
 
-    /** Whether kubectl takes the text for JSON. A template may begin in the same way. */
+    /** Whether kubectl treats the text as JSON. A template may also begin with a brace. */
     static boolean isMeant(String text) {
         int start = 0;
         while (start < text.length() && Character.isWhitespace(text.charAt(start))) {
@@ -66,7 +66,7 @@ public final class StrictJson {
         return text.startsWith("{", start) && !text.startsWith("{{", start) && !text.startsWith("{%", start);
     }
 
-    /** The first fault of one or more documents that follow each other; null where there is none. */
+    /** The first error in a stream of documents; null if there is none. */
     static @Nullable Fault in(String text) {
         return new StrictJson(text, null).firstFault();
     }
@@ -91,7 +91,7 @@ public final class StrictJson {
             isFirst = false;
         }
         if (fault == null && open.length() > 0) {
-            return fault("the text ends before the last " + closing(), "add what is missing");
+            return fault("the JSON ends before the last " + closing(), "add what is missing");
         }
         return fault;
     }
@@ -115,7 +115,7 @@ public final class StrictJson {
             case DOCUMENT -> document(c);
             case KEY, KEY_OR_END -> key(c);
             case COLON ->
-                c == ':' ? then(Next.VALUE) : fault("there is no colon behind the key", "write \"key\": value");
+                c == ':' ? then(Next.VALUE) : fault("there is no colon after the key", "write \"key\": value");
             case VALUE, VALUE_OR_END -> value(c);
             case COMMA_OR_END -> comma(c);
         };
@@ -125,8 +125,8 @@ public final class StrictJson {
         return c == '{'
                 ? begin(c)
                 : fault(
-                        "a file that begins with { is JSON to its end, and this is none",
-                        "put it into a file of its own");
+                        "a file that begins with { must be entirely JSON, and this is not JSON",
+                        "put it in a separate file");
     }
 
     private @Nullable Fault key(char c) {
@@ -153,7 +153,7 @@ public final class StrictJson {
             at = literal.end() - 1;
             return then(Next.COMMA_OR_END);
         }
-        return fault("this is no value of JSON", "write a text in double quotes, or a number without leading zeros");
+        return fault("this is not a JSON value", "write a string in double quotes, or a number without leading zeros");
     }
 
     private @Nullable Fault comma(char c) {
@@ -162,7 +162,7 @@ public final class StrictJson {
         }
         return c == ','
                 ? then(open.charAt(open.length() - 1) == '{' ? Next.KEY : Next.VALUE)
-                : fault("there is no comma before this", "write one behind each value but the last");
+                : fault("there is no comma before this", "write a comma after each value but the last");
     }
 
     private @Nullable Fault begin(char c) {
@@ -194,16 +194,16 @@ public final class StrictJson {
                 return c == '\n'
                         ? new Fault(
                                 start,
-                                "a text has no closing quote in its line",
+                                "a string has no closing quote on its line",
                                 "close it, and write a line break as \\n")
-                        : fault("there is a control character in a text", "write it as an escape, such as \\t");
+                        : fault("there is a control character in a string", "write it as an escape, such as \\t");
             }
             if (c == '\\' && !isEscape()) {
-                return fault("JSON does not know this escape", "double the backslash");
+                return fault("this is not a valid JSON escape", "double the backslash");
             }
             at += c == '\\' ? 1 : 0;
         }
-        return fault("the text ends within quotes", "close them");
+        return fault("the JSON ends inside a string", "add the closing quote");
     }
 
     private boolean isEscape() {

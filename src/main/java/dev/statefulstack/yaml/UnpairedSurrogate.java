@@ -6,7 +6,7 @@ import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
 import org.jspecify.annotations.Nullable;
 
-/** Says where a document has half of a surrogate pair. A second walk, so that the writer need not keep the path. */
+/** Locates an unpaired surrogate in a document. It walks the tree again, so that the writer need not track the path. */
 final class UnpairedSurrogate {
     private UnpairedSurrogate() {}
 
@@ -14,12 +14,12 @@ final class UnpairedSurrogate {
     static IllegalArgumentException in(MapNode document) {
         String found = find("", document);
         return new IllegalArgumentException(
-                found + ". UTF-8 cannot hold it: give the whole character or leave it out.");
+                found + ". UTF-8 cannot encode it: write the whole character or remove it.");
     }
 
     private static @Nullable String find(String path, Node node) {
         if (node instanceof ScalarNode scalar) {
-            return describe(path, "text", scalar);
+            return describe(path, "string", scalar);
         }
         return node instanceof MapNode map ? findInMap(path, map) : findInList(path, (ListNode) node);
     }

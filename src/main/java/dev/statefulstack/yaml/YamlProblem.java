@@ -3,32 +3,32 @@ package dev.statefulstack.yaml;
 import dev.statefulstack.tree.Position;
 
 /**
- * Something wrong with a text as YAML, whatever it says.
+ * A problem with the YAML itself, independent of Kubernetes' schema.
  *
  * @param what the values that were found
  * @param fix what to type instead
  */
 public record YamlProblem(Kind kind, Position position, String what, String fix) {
     public enum Kind {
-        /** The text is no YAML, or none that Kubernetes' reader takes. The document is left out. */
+        /** Invalid YAML, or YAML that Kubernetes' parser rejects. The document is skipped. */
         SYNTAX,
-        /** The bytes are no text that can be read for certain. The file is left out. */
+        /** The bytes cannot be decoded reliably. The file is skipped. */
         ENCODING,
-        /** A key stands twice in one map. Kubernetes' reader takes the last one, and so does this one. */
+        /** A key appears twice in one map. The last one wins, as in Kubernetes' parser. */
         DUPLICATE_KEY,
-        /** The file begins as JSON and has something that only YAML allows. kubectl reads it from version 1.33 on. */
+        /** The file begins as JSON and has something that only YAML allows. kubectl accepts it since version 1.33. */
         LOOSE_JSON,
-        /** Something other than a comment stands behind {@code ---}; kubectl refuses the whole file. */
+        /** Something other than a comment follows {@code ---}; kubectl rejects the whole file. */
         SEPARATOR,
-        /** A template that was not rendered, such as Helm's. The document is left out. */
+        /** An unrendered template, such as Helm's. The document is skipped. */
         TEMPLATE,
-        /** A document that is a list or a single value, which no manifest is. It is left out. */
+        /** A document that is a list or a scalar, and so not a manifest. It is skipped. */
         NO_MAP,
-        /** Larger or deeper than anything that Kubernetes takes. The rest of the file is left out. */
+        /** Larger or deeper than anything that Kubernetes accepts. The rest of the file is skipped. */
         LIMIT
     }
 
-    /** Whether the document is there all the same. */
+    /** Whether the document was parsed despite the problem. */
     public boolean isRead() {
         return kind == Kind.DUPLICATE_KEY || kind == Kind.LOOSE_JSON;
     }

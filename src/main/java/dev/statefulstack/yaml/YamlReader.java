@@ -15,21 +15,21 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
- * Reads YAML and JSON as kubectl and Helm do: documents cut at lines that begin with {@code ---}, types by the rules of
- * YAML 1.1 with Go's numbers, the last of two equal keys. Every node gets its position.
+ * Parses YAML and JSON as kubectl and Helm do: documents are split at lines that begin with {@code ---}, types follow
+ * YAML 1.1 with Go's numbers, and the last duplicate key wins. Every node gets its position.
  *
- * <p>Nothing is thrown for what a text holds: it comes back as {@link YamlProblem}s beside the documents that are
- * legible. Time and memory are bounded whatever the text.
+ * <p>Invalid input throws nothing: it is returned as {@link YamlProblem}s, together with the documents that could be
+ * parsed. Time and memory are bounded for any input.
  */
 public final class YamlReader {
     private static final String SEPARATOR = "---";
 
-    /** So many tabs are read over, in texts of at most so many characters: each costs another look at the whole text. */
+    /** At most this many tabs are repaired, in documents of at most {@link #WITH_TABS} characters: each costs another parse. */
     private static final int TABS = 50;
 
     private static final int WITH_TABS = 200_000;
 
-    /** What the templates of Helm and of Jinja begin with. */
+    /** The opening delimiters of Helm and Jinja templates. */
     private static final Pattern TEMPLATE = Pattern.compile("\\{[{%]");
 
     private final String file;
@@ -46,7 +46,7 @@ public final class YamlReader {
 
     private YamlReader(String file, String text) {
         this.file = file;
-        // kubectl ends the last line where the file does not; it matters to the last text of a file.
+        // kubectl appends a missing final line break, which changes a block scalar at the end of the file.
         this.text = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
     }
 
@@ -73,7 +73,7 @@ public final class YamlReader {
     }
 
     /**
-     * Reads a text.
+     * Parses a string.
      *
      * @param file where it comes from, for positions
      */
@@ -81,7 +81,7 @@ public final class YamlReader {
         return text.length() > Limits.BYTES ? refused(file) : new YamlReader(file, text).read();
     }
 
-    /** The most that a file may hold, so that nobody need read more. */
+    /** The maximum file size, so that callers need not read more. */
     public static int mostBytes() {
         return Limits.BYTES;
     }
@@ -92,8 +92,8 @@ public final class YamlReader {
                 List.of(new YamlProblem(
                         YamlProblem.Kind.LIMIT,
                         new Position(file, 1, 1),
-                        "the file has more than " + (Limits.BYTES >> 20) + " MiB, and no more is read",
-                        "split it; of a cluster, ask for one namespace after the other")));
+                        "the file is larger than the limit of " + (Limits.BYTES >> 20) + " MiB",
+                        "split it; to export a cluster, get one namespace at a time")));
     }
 
     private YamlText result() {
@@ -111,8 +111,8 @@ public final class YamlReader {
             add(new YamlProblem(
                     YamlProblem.Kind.SEPARATOR,
                     new Chunk(file, text, 1).positionOf(hidden + 1),
-                    "the line before --- ends with a carriage return alone, so the next document is not read",
-                    "save the file with the line ends of Unix (LF)"));
+                    "the line before --- ends with a lone carriage return, so the next document is not read",
+                    "save the file with Unix line endings (LF)"));
         }
         int line = 1;
         int chunkLine = 1;
@@ -142,7 +142,7 @@ public final class YamlReader {
                     YamlProblem.Kind.SEPARATOR,
                     new Position(file, line, SEPARATOR.length() + 1),
                     "'" + abbreviated(Redactor.text(content)) + "' follows --- on the same line",
-                    "put it on a line of its own"));
+                    "move it to the next line"));
         }
     }
 
@@ -150,7 +150,7 @@ public final class YamlReader {
         return text.length() <= 40 ? text : text.substring(0, 40) + "...";
     }
 
-    /** Reads what is between two separators; false where the rest of the file is to be left out. */
+    /** Parses the text between two separators; returns false if the rest of the file must be skipped. */
     private boolean chunks(String content, int line) {
         Chunk chunk = new Chunk(file, content, line);
         if (line > 1 || !StrictJson.isMeant(text)) {
@@ -167,7 +167,7 @@ public final class YamlReader {
     }
 
     /**
-     * Says what is wrong with the beginning of a file as JSON, which is also the best reason where it is no YAML either.
+     * Reports why the start of a file is not valid JSON. If it is not valid YAML either, that replaces the YAML error.
      *
      * @param known the number of problems before it was read
      */
@@ -175,7 +175,7 @@ public final class YamlReader {
         StrictJson.Fault fault = template ? null : StrictJson.in(chunk.text());
         if (fault == null && chunk.text().length() < text.length()) {
             fault = new StrictJson.Fault(
-                    chunk.text().length(), "--- follows JSON", "put each document into a file of its own");
+                    chunk.text().length(), "--- follows JSON", "put each document in a separate file");
         }
         if (fault != null) {
             boolean isRefused = problems.subList(known, problems.size()).removeIf(problem -> !problem.isRead());
@@ -187,7 +187,7 @@ public final class YamlReader {
         }
     }
 
-    /** Reads one document; false where the rest of the file is to be left out. */
+    /** Parses one document; returns false if the rest of the file must be skipped. */
     private boolean chunk(Chunk chunk) {
         if (chunk.isEmpty()) {
             return true;
@@ -197,7 +197,7 @@ public final class YamlReader {
                     YamlProblem.Kind.LIMIT,
                     chunk.position(0, 0),
                     "the file has more than " + Limits.DOCUMENTS + " documents",
-                    "split it; of a cluster, ask for one namespace after the other"));
+                    "split it; to export a cluster, get one namespace at a time"));
             return false;
         }
         List<YamlProblem> found = new ArrayList<>();
@@ -217,7 +217,7 @@ public final class YamlReader {
         return problems.size() <= Limits.PROBLEMS;
     }
 
-    /** Says once for a file that it is a template, whose every document would fail for the same reason. */
+    /** Reports a template once per file, because all its documents would fail for the same reason. */
     private void template(Position position) {
         if (!template) {
             template = true;
@@ -236,12 +236,12 @@ public final class YamlReader {
             problems.add(new YamlProblem(
                     YamlProblem.Kind.LIMIT,
                     problem.position(),
-                    "there are more than " + Limits.PROBLEMS + " problems; the rest is left out",
+                    "there are more than " + Limits.PROBLEMS + " problems; the rest are omitted",
                     "fix these first"));
         }
     }
 
-    /** Adds the document; or says why it cannot be read. */
+    /** Adds the document, or returns why it cannot be parsed. */
     private @Nullable YamlProblem compose(Chunk chunk, List<YamlProblem> found) {
         YamlProblem control = Cause.controlCharacter(chunk);
         if (control != null) {
@@ -251,7 +251,7 @@ public final class YamlReader {
             return new YamlProblem(
                     YamlProblem.Kind.SYNTAX,
                     chunk.contentPosition(),
-                    "kubectl takes what comes before --- for a document of its own, and this is only a directive",
+                    "kubectl treats everything before --- as a separate document, and this is only a directive",
                     "remove the line");
         }
         String content = chunk.isJson() ? Leniency.json(chunk.text()) : chunk.text();
@@ -277,7 +277,7 @@ public final class YamlReader {
         } catch (MarkedYAMLException e) {
             return Cause.of(chunk, e);
         } catch (NumberFormatException e) {
-            // The library reads the digits of an escape without a look at them: "\x".
+            // SnakeYAML parses the digits of an escape without validating them: "\x".
             return new YamlProblem(
                     YamlProblem.Kind.SYNTAX,
                     chunk.position(0, 0),
@@ -289,7 +289,7 @@ public final class YamlReader {
         }
     }
 
-    /** Kubernetes' reader takes some things at which the library stops, such as tabs between the parts of a line. */
+    /** Kubernetes' parser accepts some input that SnakeYAML rejects, such as tabs between tokens. */
     private @Nullable Node compose(Chunk chunk, String content, List<YamlProblem> found) throws Composer.Refusal {
         StringBuilder text = new StringBuilder(content);
         int known = found.size();

@@ -2,7 +2,7 @@ package dev.statefulstack.yaml;
 
 import java.util.List;
 
-/** What was read from one file: the manifests that are legible, and everything that is wrong with the YAML itself. */
+/** The result of parsing one file: the documents that could be parsed, and all YAML problems. */
 public record YamlText(List<YamlDocument> documents, List<YamlProblem> problems) {
     public YamlText {
         documents = List.copyOf(documents);

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Writes trees as YAML, the same bytes for the same tree.
  *
- * <p>Block style, two blanks a level, dashes under their key, no folding. How a string is written is decided by
+ * <p>Block style, two spaces per level, dashes under their key, no folding. How a string is written is decided by
  * {@link Scalars}. A library's emitter would do the layout as well, but it costs more than all the rest of a warm run.
  */
 public final class YamlWriter {
@@ -20,14 +20,14 @@ public final class YamlWriter {
 
     /**
      * A longer key is written in the explicit form, {@code ? key}. YAML lets a reader give up on a simple key after 1024
-     * characters (YAML 1.2.2, 7.4.2), and an escape makes six of one.
+     * characters (YAML 1.2.2, 7.4.2), and an escape turns one character into six.
      */
     private static final int LONGEST_SIMPLE_KEY = 128;
 
-    /** Holds the text of most stacks without being copied into something larger. */
+    /** An initial capacity that fits most stacks. */
     private static final int USUAL_LENGTH = 1 << 14;
 
-    /** Blanks for as many levels as manifests have; deeper ones are written in parts. */
+    /** The indentation for the usual depths; deeper levels are written in parts. */
     private static final String[] BLANKS = new String[16];
 
     static {
@@ -45,9 +45,9 @@ public final class YamlWriter {
     }
 
     /**
-     * The documents as one text that ends in one line feed; nothing for no documents.
+     * The documents as one string that ends in one line feed; empty for no documents.
      *
-     * @throws IllegalArgumentException if a text or key has an unpaired surrogate
+     * @throws IllegalArgumentException if a string or key has an unpaired surrogate
      */
     public static String write(List<MapNode> documents) {
         StringBuilder out = new StringBuilder(USUAL_LENGTH);
@@ -63,7 +63,7 @@ public final class YamlWriter {
     /**
      * Appends one document, without a separator.
      *
-     * @throws IllegalArgumentException if a text or key has an unpaired surrogate; what was appended is no document then
+     * @throws IllegalArgumentException if a string or key has an unpaired surrogate; the appended output is then incomplete
      */
     public static void write(MapNode document, StringBuilder out) {
         if (document.entries().isEmpty()) {
@@ -74,7 +74,7 @@ public final class YamlWriter {
     }
 
     /**
-     * Writes the entries; the first stands where the line is already.
+     * Writes the entries; the first continues the current line.
      *
      * @param last whether nothing follows in this document
      */
@@ -108,7 +108,7 @@ public final class YamlWriter {
         out.append(':');
     }
 
-    /** Writes what stands behind a key's colon. */
+    /** Writes the value after a key's colon. */
     private void value(Node value, int indent, boolean last) {
         if (value instanceof ScalarNode scalar) {
             out.append(' ');
@@ -139,7 +139,7 @@ public final class YamlWriter {
         }
     }
 
-    /** Writes what stands behind a dash: maps and lists begin on its line. */
+    /** Writes the item after a dash: maps and lists begin on the same line. */
     private void item(Node item, int indent, boolean last) {
         if (item instanceof ScalarNode scalar) {
             scalar(scalar, indent, last);

@@ -1,4 +1,4 @@
-/** Tree to text, and text to tree. */
+/** Reads and writes YAML and JSON. */
 @NullMarked
 package dev.statefulstack.yaml;
 
