@@ -74,7 +74,7 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
                 .findFirst()
                 .orElse(member.set().name() + "-tls");
         if (!member.isBitnami()) {
-            calls.note("that the cluster exists: call .bootstrapped() if it does");
+            calls.note("whether the cluster has formed: if it has, call .bootstrapped()");
         }
         calls.add(encrypted ? "tls" : "insecure", encrypted ? new Object[] {secret} : new Object[0]);
         if (encrypted && member.isBitnami()) {

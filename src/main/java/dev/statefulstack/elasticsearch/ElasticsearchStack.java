@@ -118,14 +118,15 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
                 key);
     }
 
-    // ---- how the cluster comes to be
+    // ---- bootstrapping and migration
 
     /**
-     * Sets how many masters bootstrap the cluster, from the first one on. Default: all of them. When the cluster
-     * exists, set the number of its first apply before you change the number of masters, or call {@link #bootstrapped}.
+     * Sets how many master-eligible nodes, counted from the first pod, are listed in {@code cluster.initial_master_nodes}. Default:
+     * all of them. Before you scale the masters of an existing cluster, set this to their original number, or call
+     * {@link #bootstrapped}.
      *
-     * <p>With {@code replicas(1)} it makes a member that others can join later; without it, one that stays alone. Takes
-     * an earlier {@link #bootstrapped} back: a new cluster may begin from the same base.
+     * <p>With {@code replicas(1)}, it gives a node that others can join later, instead of {@code discovery.type=single-node}. It
+     * cancels an earlier {@link #bootstrapped}, so that a new cluster can be derived from the same base stack.
      *
      * @param masters from 1 to the number of masters
      */
@@ -141,8 +142,8 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     }
 
     /**
-     * Declares that the cluster exists, so that the ConfigMap with the initial masters is left out; delete the old one.
-     * The pod template does not change, so nothing restarts.
+     * Declares that the cluster has formed, so that the ConfigMap with the initial master nodes is no longer generated; delete the
+     * existing one. The pod template does not change, so no pod restarts.
      */
     public ElasticsearchStack bootstrapped() {
         return record(ElasticsearchOptions.FOUNDED, true);
@@ -154,18 +155,18 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
         return record(ElasticsearchOptions.FOUNDED.called("founded"), true);
     }
 
-    /** Sets the name of the cluster. Default: the stack's name. Members with different names never join each other. */
+    /** Sets {@code cluster.name}. Default: the stack's name. Nodes with different cluster names never join each other. */
     public ElasticsearchStack clusterName(String name) {
         return set(ElasticsearchOptions.CLUSTER_NAME, name);
     }
 
     /**
-     * Goes on with the volumes of a release of Bitnami's chart, online and one pod after the other. The stack is called
-     * like the release's client Service, and the {@link #image} has the version that runs now.
+     * Migrates from a release of Bitnami's chart by reusing its volumes, in a rolling update without downtime. Name the stack
+     * after the release's client Service, and set {@link #image} to the version that is running.
      *
-     * <p>Selectors, labels, user and names of pods are those of the chart then; the cluster is called {@code elastic}
-     * and counts as {@link #bootstrapped}. Masters that hold no data are {@link #dedicatedMasters}. The chart's
-     * coordinating and ingest nodes hold nothing: remove them when their clients have moved.
+     * <p>The stack keeps the chart's selectors, labels, user id and pod names. The cluster is named {@code elastic} and counts as
+     * {@link #bootstrapped}. Declare masters that hold no data with {@link #dedicatedMasters}. The chart's coordinating and
+     * ingest nodes hold no data: remove them after their clients have migrated.
      */
     public ElasticsearchStack takesOver(BitnamiRelease release) {
         return takeOver(release);

@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Identity;
@@ -97,9 +98,9 @@ final class MemberChecks extends ChecksBase {
             add(
                     SINGLE_NODE,
                     setting,
-                    "one member",
-                    "use .replicas(3) for anything but development; if you want to add members later, call"
-                            + " .initialReplicas(1) now, and .replicas(3).bootstrapped() then");
+                    "one node",
+                    "use .replicas(3) for anything but development; to add nodes later, call"
+                            + " .initialReplicas(1) now, and .replicas(3).bootstrapped() when you scale up");
         } else if (masters == 2) {
             add(
                     TWO_MASTERS,
@@ -148,15 +149,16 @@ final class MemberChecks extends ChecksBase {
             add(
                     ElasticsearchRules.INITIAL_UNKNOWN,
                     setting,
-                    "there are " + masters + " masters, and the list would name " + founders,
+                    "the stack has " + Counts.of(masters, "master") + ", but cluster.initial_master_nodes would list "
+                            + founders,
                     "use a number from 1 to " + masters + ", or call .bootstrapped() if the cluster has formed");
         } else if (founders != null && founded && (founders - masters) * 2 >= founders) {
             add(
                     SCALE_DOWN,
                     setting,
-                    "founded by " + founders + " masters, of which " + masters + " are left",
-                    "take one master away at a time, and let the cluster become green in between; where fewer than"
-                            + " half stay, POST /_cluster/voting_config_exclusions?node_names=... first");
+                    "bootstrapped by " + founders + " masters, of which " + Counts.of(masters, "is", "are") + " left",
+                    "remove one master at a time, and wait for green in between; if fewer than"
+                            + " half remain, POST /_cluster/voting_config_exclusions?node_names=... first");
         } else if (!founded && (founders == null ? dedicated != null && masters == 1 : founders == 1)) {
             add(
                     SINGLE_FOUNDER,
