@@ -78,9 +78,9 @@ class PostgreSqlDoctorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-        sessions|0|0; no connection is free
-        psql: error: connection to server failed: FATAL:  sorry, too many clients already; no connection is free
-        sessions|90|3; commits wait for a synchronous replica
+        sessions|0|0; all connection slots are in use
+        psql: error: connection to server failed: FATAL:  sorry, too many clients already; all connection slots are in use
+        sessions|90|3; commits wait for a synchronous standby
         """)
     void readyPodsThatTakeNoWritesAreReported(String answer, String said) {
         SavedState state = of(ready(0), ready(1), ready(2));
@@ -91,7 +91,7 @@ class PostgreSqlDoctorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         "leader" | "replica" | no member is the primary
-        "running" | "stopped" | pod db-0: it is the primary, and its state is stopped
+        "running" | "stopped" | pod db-0: it is the primary, but its state is stopped
         "streaming", | "running", | pod db-1: it does not stream from the primary (running)
         "lag": 0 | "pending_restart": true | patronictl restart db db-1
         "scope" | "pause": true, "scope" | patronictl resume

@@ -157,7 +157,7 @@ class ElasticsearchBadInputTest {
                 warning(GOOD.image(IMAGES + "9.6.0"), "es-version-untested", "9.6.0"),
                 warning(GOOD.image(IMAGES + "8.1.3"), "es-readiness-without-master", "8.1.3 is older than 8.2.0"),
                 // members
-                info(GOOD.replicas(1), "es-single-node", "one member"),
+                info(GOOD.replicas(1), "es-single-node", "one node"),
                 warning(GOOD.replicas(2), "es-two-masters", "two masters", ".replicas(3)"),
                 warning(GOOD.dedicatedMasters(2), "es-two-masters", ".dedicatedMasters(3)"),
                 warning(GOOD.replicas(4), "es-even-masters", "4 masters, of which 3 vote"),
@@ -165,25 +165,25 @@ class ElasticsearchBadInputTest {
                 warning(GOOD.replicas(9), "es-many-masters", "9 masters", ".dedicatedMasters(3)"),
                 warning(GOOD.dedicatedMasters(9), "es-many-masters", "9 masters"),
                 warning(GOOD.dedicatedMasters(1), "es-single-master", "one master"),
-                warning(SPLIT.replicas(1), "es-one-data-node", "one member holds data"),
+                warning(SPLIT.replicas(1), "es-one-data-node", "there is only one data node"),
                 error(GOOD.dedicatedMasters(0), "es-masters-out-of-range", "0 masters"),
                 error(GOOD.dedicatedMasters(1001), "es-masters-out-of-range", "1001 masters"),
                 error(GOOD.replicas(0), "replicas-out-of-range", "0 members"),
                 error(GOOD.initialReplicas(0), "es-initial-masters-unknown", "0 masters"),
-                error(GOOD.initialReplicas(4), "es-initial-masters-unknown", "3 masters", "would name 4"),
+                error(GOOD.initialReplicas(4), "es-initial-masters-unknown", "3 masters", "would list 4"),
                 error(SPLIT.replicas(9).initialReplicas(5), "es-initial-masters-unknown", "3 masters"),
                 warning(GOOD.initialReplicas(1), "es-single-initial-master", ".bootstrapped()", "es-bootstrap"),
                 warning(GOOD.dedicatedMasters(1), "es-single-initial-master", "alone"),
                 error(
                         GOOD.initialReplicas(3).bootstrapped().replicas(1),
                         "es-masters-scale-down",
-                        "founded by 3 masters, of which 1 are left",
+                        "bootstrapped by 3 masters, of which 1 is left",
                         "voting_config_exclusions"),
                 error(GOOD.dataRoles("data", "master"), "es-roles-illegal", "[master]"),
                 error(SPLIT.dataRoles("date"), "es-roles-illegal", "[date]"),
-                error(SPLIT.dataRoles("ingest"), "es-roles-illegal", "[ingest] holds no data"),
+                error(SPLIT.dataRoles("ingest"), "es-roles-illegal", "[ingest] lacks the data roles"),
                 error(SPLIT.dataRoles("data_hot"), "es-roles-illegal", "both data_content and data_hot"),
-                error(SPLIT.dataRoles(), "es-roles-illegal", "[] holds no data"),
+                error(SPLIT.dataRoles(), "es-roles-illegal", "[] lacks the data roles"),
                 error(SPLIT.dataRoles("data", null), "null-argument", "null"),
                 error(SPLIT.dataRoles((String[]) null), "null-argument", "null"),
                 warning(GOOD.masterMemory("4Gi"), "es-option-without-masters", ".masterMemory(\"4Gi\")"),
@@ -254,7 +254,7 @@ class ElasticsearchBadInputTest {
                 error(GOOD.config("indices.a", "null"), "es-env-empty-setting", "'null'"),
                 error(GOOD.env("indices.a", " "), "es-env-empty-setting", "null-valued setting found"),
                 error(GOOD.config("indices.a", "b: c"), "es-config-value-illegal", "a colon makes it a map"),
-                error(GOOD.config("http.cors.allow-origin", "*"), "es-config-value-illegal", "'*' at its beginning"),
+                error(GOOD.config("http.cors.allow-origin", "*"), "es-config-value-illegal", "a leading '*'"),
                 error(GOOD.config("indices.a", "b\nc: d"), "es-config-value-illegal", "more than one line"),
                 error(GOOD.config("indices.a", "b #c"), "es-config-value-illegal", "comment"),
                 error(GOOD.config("indices", "1"), "es-config-key-illegal", "'indices'"),
@@ -271,7 +271,7 @@ class ElasticsearchBadInputTest {
                 error(
                         env("discovery.seed_hosts", "es.production.svc.cluster.local"),
                         "es-seed-hosts-not-headless",
-                        "one address"),
+                        "one random ready node"),
                 error(
                         env("discovery.seed_hosts", "es-headless.staging.svc.cluster.local:9300"),
                         "peer-wrong-namespace",
@@ -288,7 +288,7 @@ class ElasticsearchBadInputTest {
                                 "es-headless",
                                 service -> service.getSpec().setPublishNotReadyAddresses(null)),
                         "es-seed-hosts-not-headless",
-                        "hides members",
+                        "hides nodes",
                         "publishNotReadyAddresses"),
                 error(
                         env(SPLIT, "es-master", "discovery.seed_hosts", "es-data-headless"),
@@ -326,7 +326,7 @@ class ElasticsearchBadInputTest {
                         "es-initial-masters-on-joiner",
                         "roles are data,ingest"),
                 error(env("discovery.type", "single-node"), "es-initial-masters-and-single-node", "single-node"),
-                error(env("node.name", "es-0"), "es-node-name-shared", "3 members would all be called es-0"),
+                error(env("node.name", "es-0"), "es-node-name-shared", "3 nodes would all be named es-0"),
                 error(
                         GOOD.edit(StatefulSet.class, "es", set -> set.getSpec().setPodManagementPolicy("OrderedReady")),
                         "es-ordered-ready",
@@ -387,7 +387,7 @@ class ElasticsearchBadInputTest {
                                             .build());
                         }),
                         "es-masters-without-volume",
-                        "3 masters keep the state",
+                        "3 masters keep the cluster state",
                         "/usr/share/elasticsearch/data"),
                 info(
                         pod(spec -> spec.setEnableServiceLinks(null)),
@@ -424,7 +424,7 @@ class ElasticsearchBadInputTest {
                                                 .endHttpGet()
                                                 .build())),
                         "es-http-probe-with-security",
-                        "the port https without a password"),
+                        "the port https without credentials"),
                 warning(
                         server(container -> container.setLivenessProbe(container.getStartupProbe())),
                         "es-liveness",

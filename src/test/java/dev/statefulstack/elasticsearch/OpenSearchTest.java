@@ -62,16 +62,16 @@ class OpenSearchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             error es-seed-hosts-not-headless         | '        - name: discovery.seed_hosts\n          value: search-headless\n' | '' | discovery.seed_hosts is not set
-            warning es-seed-hosts-not-headless       | '  publishNotReadyAddresses: true\n'  | ''             | search-headless hides members
+            warning es-seed-hosts-not-headless       | '  publishNotReadyAddresses: true\n'  | ''             | search-headless hides nodes
             error es-initial-masters-unknown         | search-0,search-1,search-2             | os-0,os-1,os-2 | 'os-0' is not a cluster manager
             warning es-initial-masters-unknown       | search-0,search-1,search-2             | search-0,search-1,os-2 | 'os-2' is not a cluster manager
             error es-initial-masters-and-single-node | '        - name: cluster.name\n'       | '        - {name: discovery.type, value: single-node}\n        - name: cluster.name\n' | single-node
-            warning es-node-name-shared              | '          valueFrom:\n            fieldRef:\n              fieldPath: metadata.name' | '          value: os' | would all be called os
+            warning es-node-name-shared              | '          valueFrom:\n            fieldRef:\n              fieldPath: metadata.name' | '          value: os' | would all be named os
             warning es-no-fsgroup                    | '        fsGroup: 1000'                | '        runAsUser: 1000' | no fsGroup
-            warning es-roles-empty-string            | value: cluster_manager,data            | value: ""      | node.roles has no text
+            warning es-roles-empty-string            | value: cluster_manager,data            | value: ""      | node.roles is empty
             warning es-java-opts-ignored             | '        - name: cluster.name\n'       | '        - {name: ES_JAVA_OPTS, value: -Xmx1g}\n        - name: cluster.name\n' | ES_JAVA_OPTS has no effect
             warning es-memory-lock                   | '        - name: cluster.name\n'       | '        - {name: bootstrap.memory_lock, value: "true"}\n        - name: cluster.name\n' | bootstrap.memory_lock
-            error es-setting-of-indices              | '        - name: cluster.name\n'       | '        - {name: index.number_of_replicas, value: "1"}\n        - name: cluster.name\n' | is a setting of indices
+            error es-setting-of-indices              | '        - name: cluster.name\n'       | '        - {name: index.number_of_replicas, value: "1"}\n        - name: cluster.name\n' | is an index setting
             error es-zen-settings                    | '        - name: cluster.name\n'       | '        - {name: discovery.zen.minimum_master_nodes, value: "2"}\n        - name: cluster.name\n' | OpenSearch has no setting
             warning es-heap-unset                    | OPENSEARCH_JAVA_OPTS                   | JVM            | OPENSEARCH_JAVA_OPTS is not set
             error es-heap-uneven                     | -Xms2g                                 | -Xms1g         | 2147483648
@@ -97,7 +97,7 @@ class OpenSearchTest {
         passing = passing.substring(0, passing.indexOf("  volumeClaimTemplates:"));
         assertThat(findings(passing.formatted("emptyDir: {}"))).singleElement().satisfies(finding -> {
             assertThat(finding.id()).isEqualTo("es-masters-without-volume");
-            assertThat(finding.what()).isEqualTo("3 cluster managers keep the state of the cluster in their pods");
+            assertThat(finding.what()).isEqualTo("3 cluster managers keep the cluster state on ephemeral storage");
             assertThat(finding.fix()).contains("/usr/share/opensearch/data");
         });
         assertThat(findings(passing.formatted("hostPath: {path: /data}"))).isEmpty();

@@ -32,7 +32,7 @@ class FileTextTest {
                 .isEqualTo("x: the file is UTF-16 without a byte-order mark; save the file as UTF-8");
         assertThat(read("\uFEFFab", Charset.forName("UTF-32LE")).fault()).isEqualTo("the file is UTF-32");
         assertThat(FileText.of(new byte[] {0x1F, (byte) 0x8B, 8, 0}).refusal("x"))
-                .isEqualTo("x: the file is packed with gzip; unpack it first");
+                .isEqualTo("x: the file is compressed with gzip; unpack it first");
         byte[] cut = "ä ö ü".getBytes(StandardCharsets.UTF_8);
         assertThat(FileText.of(java.util.Arrays.copyOf(cut, cut.length - 1)))
                 .isEqualTo(new FileText("ä ö \uFFFD", 4, "the byte C3 is not valid UTF-8", "save the file as UTF-8"));

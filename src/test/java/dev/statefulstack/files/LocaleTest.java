@@ -88,7 +88,7 @@ class LocaleTest {
     @Test
     void anArgumentThatCannotBeReadSaysWhy() throws Exception {
         Processes.Result result = run("lint grün");
-        assertThat(result.out()).contains("the locale has no such letters").contains("set LC_ALL=C.UTF-8");
+        assertThat(result.out()).contains("the locale cannot encode this name").contains("set LC_ALL=C.UTF-8");
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(run("run grün.jsh").err()).contains("set LC_ALL=C.UTF-8").doesNotContain("Exception");
     }

@@ -27,14 +27,14 @@ class HbaChecksTest {
             host a b fd00:::1/64 md5                                     | not an IP address
             host a b example.com/24 md5                                  | without a prefix length
             host a b 10.0.0.0 ffff:: md5                                 | not a netmask
-            host a b 10.0.0.0/8 255.0.0.0 md5                            | is no method
+            host a b 10.0.0.0/8 255.0.0.0 md5                            | is not an authentication method
             host a b all md5,trust                                       | one method
             host a b all cert                                            | write hostssl
             host a b all md5 clientcert=verify-ca                        | write hostssl
             hostssl a b all md5 clientcert=1                             | clientcert=verify-full or
             hostssl a b all cert clientcert=verify-ca                    | clientcert=verify-full
             hostssl a b all cert clientname=cn                           | clientname=CN
-            host a b all md5 map=staff                                   | does not take
+            host a b all md5 map=staff                                   | does not accept
             host a b all ldap                                            | needs ldapbasedn
             host a b all ldap ldapserver=l ldapbasedn=dc=example,com     | double quotes
             host a b all ldap ldapserver=l ldapbasedn=dc=example,dc=com  | double quotes

@@ -100,7 +100,7 @@ class PostgreSqlPlanTest {
                         - {name: POSTGRES_POSTGRES_PASSWORD_FILE, value: /opt/bitnami/postgresql/secrets/admin}
                 """);
         assertThat(run("import", file("release.yaml", release)))
-                .contains(".database(\"orders\", \"app\", ", "standby gets that of postgres");
+                .contains(".database(\"orders\", \"app\", ", "standby shares the password of postgres");
     }
 
     @Test

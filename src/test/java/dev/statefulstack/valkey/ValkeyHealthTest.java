@@ -38,7 +38,7 @@ class ValkeyHealthTest {
         good_slaves:2 | good_slaves:0 | no replica is in sync
         evict:200 | evict:0 | reached maxmemory
         role:master | master_link_status:down | master_link_status:down
-        role:master | ERR max number of clients reached | no connection is free
+        role:master | ERR max number of clients reached | all connection slots are in use
         """)
     void itNamesWhatStopsWrites(String right, String wrong, String said) {
         assertThat(ValkeyHealth.ofServer(HEALTHY)).isEmpty();

@@ -26,7 +26,7 @@ class HostileYamlTest {
         }
         assertThat(problems(bomb.toString())).singleElement().satisfies(problem -> {
             assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.LIMIT);
-            assertThat(problem.what()).contains("aliases stand for more than 2000000 values");
+            assertThat(problem.what()).contains("aliases expand to more than 2000000 values");
         });
     }
 
@@ -72,7 +72,7 @@ class HostileYamlTest {
         YamlText read = YamlReader.read("f.yaml", new byte[100 << 20]);
         assertThat(read.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.LIMIT);
-            assertThat(problem.what()).isEqualTo("the file has more than 64 MiB, and no more is read");
+            assertThat(problem.what()).isEqualTo("the file is larger than the limit of 64 MiB");
         });
     }
 

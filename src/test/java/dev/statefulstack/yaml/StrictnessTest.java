@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The reader takes what kubectl takes, and refuses what kubectl refuses, for a reason that people find in their file. */
 class StrictnessTest {
     private static final String NO_COMMENT =
-            " does not begin a comment: JSON has no comments, and those of YAML begin with #; remove the comment";
+            " does not begin a comment: JSON has no comments, and YAML comments begin with #; remove the comment";
 
     private static final String TAB = "there is a tab where only spaces are allowed; indent with spaces";
 
@@ -25,15 +25,15 @@ class StrictnessTest {
             Map.entry("k: 'x'\n\t\nl: 1\n", "2:1: " + TAB),
             Map.entry(
                     "k: |\n  \trun\n",
-                    "1:4: the first line of this text begins with a tab, so its indentation is not known;"
-                            + " say by how many spaces the text is indented below its key, such as |2"),
+                    "1:4: the first line of this block scalar begins with a tab, so its indentation is unknown;"
+                            + " add an indentation indicator, such as |2"),
             Map.entry(
                     "k: !!str |-\n\n \trun\n",
-                    "1:4: the first line of this text begins with a tab, so its indentation is not known;"
-                            + " say by how many spaces the text is indented below its key, such as |2"),
+                    "1:4: the first line of this block scalar begins with a tab, so its indentation is unknown;"
+                            + " add an indentation indicator, such as |2"),
             Map.entry(
                     "# comment\n%YAML 1.2\n---\n",
-                    "2:1: kubectl takes what comes before --- for a document of its own, and this is only a directive;"
+                    "2:1: kubectl treats everything before --- as a separate document, and this is only a directive;"
                             + " remove the line"),
             Map.entry(
                     "k: 1\n \u00A0l: 2\n",
@@ -44,7 +44,7 @@ class StrictnessTest {
                     "2:1: there is a character, U+3000, which only looks like a space; type a space in its place"),
             Map.entry(
                     "k: 1\n<<<<<<< HEAD\nl: 2\n=======\nl: 3\n>>>>>>> main\n",
-                    "2:1: a merge conflict is left here; keep one side, and remove git's marks"),
+                    "2:1: this is an unresolved merge conflict; keep one side, and remove the conflict markers"),
             Map.entry("```yaml\nk: 1\n```\n", "1:1: this is a Markdown fence, not YAML; remove the line"),
             Map.entry("// today\n{\n  \"k\": 1\n}\n", "1:1: //" + NO_COMMENT),
             Map.entry("// at: noon\n// by me\n\n\n{\"k\": 1}\n", "1:1: //" + NO_COMMENT),
@@ -53,9 +53,9 @@ class StrictnessTest {
             Map.entry("k: 1\n```\n", "2:1: this is a Markdown fence, not YAML; remove the line"),
             Map.entry(
                     "k: 1\nError from server (Forbidden): pods is forbidden: no access\n",
-                    "2:1: this line is a message of kubectl; remove it; without 2>&1 it does not get into the file"),
-            Map.entry("k: *.example.com\n", "1:4: a text that begins with * needs quotes; put it into double quotes"),
-            Map.entry("k: @every 5m\n", "1:4: a text that begins with @ needs quotes; put it into double quotes"));
+                    "2:1: this line is a message from kubectl; remove it; without 2>&1, such messages stay out of the file"),
+            Map.entry("k: *.example.com\n", "1:4: a string that begins with * needs quotes; put it in double quotes"),
+            Map.entry("k: @every 5m\n", "1:4: a string that begins with @ needs quotes; put it in double quotes"));
 
     /** Texts that kubectl reads, and the value of {@code k}. */
     private static final Map<String, String> READ = Map.ofEntries(
@@ -78,14 +78,14 @@ class StrictnessTest {
             Map.entry("{k: \"v\"}\n", "1:2: a key has no double quotes; write \"key\": value"),
             Map.entry(
                     "{\"k\": 'v'}\n",
-                    "1:7: this is no value of JSON; write a text in double quotes, or a number without leading zeros"),
+                    "1:7: this is not a JSON value; write a string in double quotes, or a number without leading zeros"),
             Map.entry(
                     "{\"k\": \"v\", \"l\": 0644}\n",
-                    "1:17: this is no value of JSON; write a text in double quotes, or a number without leading zeros"),
+                    "1:17: this is not a JSON value; write a string in double quotes, or a number without leading zeros"),
             Map.entry(
-                    "{\"k\": \"v\", \"l\": \"\\x41\"}\n", "1:18: JSON does not know this escape; double the backslash"),
+                    "{\"k\": \"v\", \"l\": \"\\x41\"}\n", "1:18: this is not a valid JSON escape; double the backslash"),
             Map.entry(
-                    "{\"k\": \"v\"}\n---\nl: 1\n", "2:1: --- follows JSON; put each document into a file of its own"));
+                    "{\"k\": \"v\"}\n---\nl: 1\n", "2:1: --- follows JSON; put each document in a separate file"));
 
     private static List<Map.Entry<String, String>> refused() {
         return List.copyOf(REFUSED.entrySet());
@@ -149,7 +149,7 @@ class StrictnessTest {
                 .containsExactly("f:2:3: JSON has no comments; remove the comment");
         assertThat(YamlReader.read("f", "{\"k\": [1\n").problems())
                 .extracting(YamlProblem::toString)
-                .containsExactly("f:2:1: the text ends before the last ]; add what is missing");
+                .containsExactly("f:2:1: the JSON ends before the last ]; add what is missing");
     }
 
     /** Only at the beginning of a file does a brace stand for JSON. */

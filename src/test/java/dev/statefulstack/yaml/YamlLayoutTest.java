@@ -255,8 +255,8 @@ class YamlLayoutTest {
         MapNode document = map("data", map("app.conf", list("fine", "ab\uD83D")));
         assertThatThrownBy(() -> yaml(document))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("data.app.conf[1]: the text has half of a surrogate pair, \\uD83D at index 2."
-                        + " UTF-8 cannot hold it: give the whole character or leave it out.");
+                .hasMessage("data.app.conf[1]: the string has half of a surrogate pair, \\uD83D at index 2."
+                        + " UTF-8 cannot encode it: write the whole character or remove it.");
     }
 
     @Test

@@ -189,8 +189,8 @@ class YamlReaderTest {
     void anAliasIsWhatItsAnchorStandsFor() {
         MapNode map = only(read("a: &x {k: v}\nb: *x\n"));
         assertThat(map.get("b")).isEqualTo(map.get("a"));
-        assertThat(problem("b: *x\n")).isEqualTo("f.yaml:1:4: there is no anchor &x; write out what is meant");
-        assertThat(problem("a: &x [*x]\n")).contains("f.yaml:1:8: what &x refers to contains itself");
+        assertThat(problem("b: *x\n")).isEqualTo("f.yaml:1:4: there is no anchor &x; replace the alias with its value");
+        assertThat(problem("a: &x [*x]\n")).contains("f.yaml:1:8: the anchor &x contains an alias of itself");
     }
 
     @Test
@@ -202,7 +202,7 @@ class YamlReaderTest {
         assertThat(bad.documents()).hasSize(2);
         assertThat(bad.problems())
                 .extracting(YamlProblem::toString)
-                .containsExactly("f.yaml:2:4: 'b: 2' follows --- on the same line; put it on a line of its own");
+                .containsExactly("f.yaml:2:4: 'b: 2' follows --- on the same line; move it to the next line");
     }
 
     @Test
@@ -210,7 +210,7 @@ class YamlReaderTest {
         assertThat(read("a: 1\r---\rb: 2\r").problems())
                 .singleElement()
                 .asString()
-                .contains("carriage return alone");
+                .contains("lone carriage return");
         assertThat(read("a: 1\r\n---\r\nb: 2\r\n").problems()).isEmpty();
         assertThat(read("a: 1\rb: 2\r").problems()).isEmpty();
     }
@@ -272,9 +272,9 @@ class YamlReaderTest {
         assertThat(problem("a:\n\tb: 1\n"))
                 .isEqualTo("f.yaml:2:1: there is a tab where only spaces are allowed; indent with spaces");
         assertThat(problem("a: b: c\n"))
-                .isEqualTo("f.yaml:1:5: there is a ': ' in a text without quotes, or the line has the wrong"
+                .isEqualTo("f.yaml:1:5: there is a ': ' in an unquoted string, or the line has the wrong"
                         + " indentation;"
-                        + " quote the text, or align the line with its neighbours");
+                        + " quote the string, or align the line with its neighbours");
         assertThat(problem("a: x\0y\n")).startsWith("f.yaml:1:5: there is a control character, U+0000;");
         assertThat(problem("a: .inf\n")).startsWith("f.yaml:1:4: '.inf' is a number that JSON cannot represent");
         assertThat(problem("? [a]\n: b\n")).isEqualTo("f.yaml:1:3: a key is a map or a list; quote the key");
@@ -283,7 +283,7 @@ class YamlReaderTest {
         assertThat(problem("just words\n")).startsWith("f.yaml:1:1: the document is a single value;");
         assertThat(problem("a: 'x\n")).startsWith("f.yaml:2:1: while scanning a quoted scalar");
         assertThat(problem("<<: 1\n"))
-                .isEqualTo("f.yaml:1:1: the value that << merges is not a map; name the anchor of a map, or quote"
+                .isEqualTo("f.yaml:1:1: the value that << merges is not a map; use the alias of a map, or quote"
                         + " the key");
     }
 
