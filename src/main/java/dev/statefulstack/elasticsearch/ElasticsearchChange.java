@@ -23,29 +23,29 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What Elasticsearch's members make of another version of their manifests. */
+/** How a change of the manifests affects an Elasticsearch or OpenSearch cluster. */
 public final class ElasticsearchChange implements SystemRules {
     private static final Rule INITIAL = Rule.error(
             "es-initial-masters-changed",
-            "members without data that find more than half of the list bootstrap a second, empty cluster; the list"
+            "empty nodes that discover a majority of the listed nodes bootstrap a second, empty cluster; the setting"
                     + " is only for the very first start",
             "elastic/elasticsearch cluster/coordination/ClusterBootstrapService.java");
     private static final Rule ROLE = Rule.error(
             "es-role-removed",
-            "a member with shards or cluster state on its disk refuses to start without the role for them",
+            "a node with shards or cluster state on its disk refuses to start without the matching role",
             "elastic/elasticsearch env/NodeEnvironment.java; Elastic documentation: elasticsearch-node repurpose");
     private static final Rule NAME = Rule.error(
             "es-cluster-name-changed",
-            "members with different cluster names refuse each other, so the cluster falls apart during the rolling"
+            "nodes with different cluster names reject each other, so the cluster splits during the rolling"
                     + " restart",
             "elastic/elasticsearch discovery/HandshakingTransportAddressConnector.java");
     private static final Rule ORDER = Rule.warning(
             "es-masters-last",
-            "members with an older version cannot always join a master with a newer one, so masters are upgraded last",
+            "a node cannot always join a master of a newer version, so master-eligible nodes are upgraded last",
             "Elastic documentation: upgrade Elasticsearch");
     private static final Rule OLDER = Rule.error(
             "es-image-older",
-            "a member refuses to start with data of a newer version, even of a newer patch release: 'cannot"
+            "a node refuses to start with data of a newer version, even of a newer patch release: 'cannot"
                     + " downgrade a node'",
             "elastic/elasticsearch env/NodeMetadata.java verifyUpgradeToCurrentVersion; pull request 41731");
     private static final Rule SKIPPED = Rule.error(
@@ -57,12 +57,12 @@ public final class ElasticsearchChange implements SystemRules {
 
     private static final Rule NEWER = Rule.info(
             "es-new-major",
-            "data that the new version has written cannot be read by the old one, and indices from two major versions before"
-                    + " cannot be opened",
+            "the old version cannot read data that the new version has written, and the new version cannot open indices"
+                    + " created two major versions earlier",
             "Elastic documentation: upgrade Elasticsearch, reading indices from older versions");
     private static final Rule TRANSPORT = Rule.warning(
             "es-transport-security-changed",
-            "members refuse each other if only some speak TLS, or if they do not accept each other's certificates: a"
+            "nodes reject each other if only some use TLS, or if they do not trust each other's certificates: a"
                     + " rolling restart leaves the cluster without a majority",
             "Elastic documentation: set up basic security, full-cluster restart; elastic/elasticsearch"
                     + " SecurityNetty4Transport.java");
@@ -130,7 +130,7 @@ public final class ElasticsearchChange implements SystemRules {
         upgraded(versions, verdicts);
     }
 
-    /** Sets of one cluster that get a newer version: an older member may not join a newer master. */
+    /** Orders the upgrades of one cluster's StatefulSets: an older node may be unable to join a newer master. */
     private void upgraded(Versions versions, Verdicts verdicts) {
         Map<String, List<StatefulSetPair>> clusters = new LinkedHashMap<>();
         for (StatefulSetPair set : versions.sets()) {
@@ -161,13 +161,13 @@ public final class ElasticsearchChange implements SystemRules {
                         Effect.AT_RISK,
                         product.rule(ORDER, true),
                         sets.get(0).pair().spot("spec", "template"),
-                        product.master() + "s and other members restart at the same time",
+                        product.master() + "s and other nodes restart at the same time",
                         Remedy.steps().inTurn(data));
             }
         }
     }
 
-    /** Masters whose set is gone, while new ones make a cluster of the same name: clients would find it empty. */
+    /** The masters' StatefulSet is removed, and a new one bootstraps an empty cluster of the same name. */
     private void replaced(Versions versions, Verdicts verdicts) {
         for (Pair gone : versions.pairs()) {
             Server old = gone.after() == null ? server(gone.document()) : null;
@@ -181,15 +181,15 @@ public final class ElasticsearchChange implements SystemRules {
                             Effect.AT_RISK,
                             product.rule(INITIAL, true),
                             fresh.spot("spec", "template"),
-                            now.set().document() + " would vote instead of "
+                            now.set().document() + " would replace "
                                     + old.set().document() + ": an empty cluster with the same name",
-                            "give the new cluster another name, and copy the data by a snapshot");
+                            "give the new cluster another name, and copy the data with a snapshot");
                 }
             }
         }
     }
 
-    /** One set of members in both versions. */
+    /** One StatefulSet before and after the change. */
     private record Members(StatefulSetPair set, Server before, Server after, Versions versions, Verdicts verdicts) {
         private void add(Rule rule, String variable, String what, String fix) {
             verdicts.add(
@@ -200,7 +200,7 @@ public final class ElasticsearchChange implements SystemRules {
                     fix);
         }
 
-        /** An empty list is one that is not there: members that have formed a cluster need none. */
+        /** Removing the list is safe: nodes that have formed a cluster do not need it. */
         void founders() {
             List<String> old = list(before, versions.before().in(set.before().namespace()));
             List<String> now = list(after, versions.after().in(set.after().namespace()));
@@ -212,9 +212,8 @@ public final class ElasticsearchChange implements SystemRules {
                     after.founders(),
                     (old.isEmpty() ? "(none)" : String.join(",", old)) + " -> " + String.join(",", now),
                     set.after().document().isGenerated()
-                            ? "once the cluster is green: .bootstrapped(), and delete the ConfigMap of founders; until"
-                                    + " then"
-                                    + " .initialReplicas(" + Math.max(1, old.size()) + ")"
+                            ? "once the cluster is green, call .bootstrapped() and delete the bootstrap ConfigMap; until"
+                                    + " then, call .initialReplicas(" + Math.max(1, old.size()) + ")"
                             : "remove " + after.founders() + " once the cluster is green, and never set it again");
         }
 
@@ -252,9 +251,8 @@ public final class ElasticsearchChange implements SystemRules {
                         ROLE,
                         ROLES,
                         roles(before) + " -> " + roles(after) + ": without " + String.join(" and ", lost),
-                        "keep the roles of a set that has volumes; make a new set with the other roles, let"
-                                + " shards and "
-                                + "votes move there, and scale the old one down");
+                        "keep the roles of a StatefulSet that has volumes; create a new StatefulSet with the new roles, move"
+                                + " the shards and votes there, and scale the old one down");
             }
         }
 
@@ -283,7 +281,7 @@ public final class ElasticsearchChange implements SystemRules {
             Remedy remedy = Remedy.steps().stopFirst(set);
             if (!before.isHttps() && after.isHttps()) {
                 remedy.before(
-                        "Prepare the clients: from this change on, they need https"
+                        "Prepare the clients: after this change, they need https"
                                 + (before.hasPassword() ? "." : " and a password."),
                         List.of());
             }
@@ -299,18 +297,18 @@ public final class ElasticsearchChange implements SystemRules {
                     remedy);
         }
 
-        /** Why old and new members refuse each other; empty where they do not. */
+        /** Why old and new nodes reject each other; empty if they do not. */
         private String transport() {
             if (before.isEncrypted() != after.isEncrypted()) {
-                return after.isEncrypted() ? "members start to speak TLS" : "members no longer speak TLS";
+                return after.isEncrypted() ? "TLS between nodes is enabled" : "TLS between nodes is disabled";
             }
             if (!before.isEncrypted() || !before.isSecuredByBitnami() || after.isSecuredByBitnami()) {
                 return "";
             }
             return before.env("ELASTICSEARCH_TLS_VERIFICATION_MODE").matches("|full")
-                    ? "old members accept a certificate only for the address that they call, and new members are called"
-                            + " by IP addresses, which certificates do not name"
-                    : "old and new members may have certificates of different authorities, which the manifests do not show";
+                    ? "old nodes verify hostnames in certificates, but new nodes are reached"
+                            + " by IP addresses, which certificates do not contain"
+                    : "old and new nodes may have certificates from different CAs, which the manifests do not show";
         }
 
         void image() {
@@ -331,7 +329,7 @@ public final class ElasticsearchChange implements SystemRules {
                     after.stopped(stop.isEmpty() ? OLDER : SKIPPED),
                     set.image(after.text("name"), before, after),
                     after.product().name() + " " + was + " -> " + is,
-                    stop.isEmpty() ? "restore a snapshot that was taken before the upgrade, into a new cluster" : stop);
+                    stop.isEmpty() ? "restore a snapshot from before the upgrade into a new cluster" : stop);
         }
 
         private void newer(Version was, Version is) {
@@ -342,30 +340,30 @@ public final class ElasticsearchChange implements SystemRules {
                     after.product().name() + " " + was + " -> " + is,
                     Remedy.steps()
                             .before(
-                                    "Take a snapshot: it is the only way back to " + was.major()
-                                            + ". Reindex or delete indices that " + older(was) + " made"
+                                    "Take a snapshot: it is the only way to roll back to " + was.major()
+                                            + ". Reindex or delete indices that " + older(was) + " created"
                                             + (after.isOpenSearch()
                                                     ? "."
                                                     : "; GET _migration/deprecations lists them."),
                                     List.of()));
         }
 
-        /** The version before the last one. Before OpenSearch 1 came Elasticsearch. */
+        /** The major version before the running one. OpenSearch 1 was preceded by Elasticsearch. */
         private String older(Version was) {
             return after.isOpenSearch() && was.major() == 1
                     ? Product.ELASTICSEARCH.name()
                     : after.product().name() + " " + (was.major() - 1);
         }
 
-        /** What has to be done before a new major version; empty where the step is right. */
+        /** The intermediate upgrade that is required; empty if the upgrade is supported. */
         private static String stopBetween(Product product, Version was, Version is) {
-            // The series 9.0 and 8.19 came out of the same code at the same time.
+            // The upgrade paths have no step from 8.19 to 9.0.
             return product.equals(Product.ELASTICSEARCH)
                             && is.major() == 9
                             && is.minor() == 0
                             && was.major() == 8
                             && was.minor() == 19
-                    ? "9.0 is reached from 8.18 only: go to 9.1 or newer"
+                    ? "only 8.18 can be upgraded to 9.0: upgrade to 9.1 or newer"
                     : product.releases().refusal(was, is);
         }
     }

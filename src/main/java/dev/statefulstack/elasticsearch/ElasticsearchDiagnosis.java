@@ -16,7 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code doctor} learns from the members of Elasticsearch and OpenSearch, and how it rebuilds a cluster from the survivor. */
+/** What {@code doctor} learns from Elasticsearch and OpenSearch nodes, and how it rebuilds a cluster from the survivor. */
 final class ElasticsearchDiagnosis {
     private static final String COMPONENT = "app.kubernetes.io/component";
     private static final String INSTANCE = "app.kubernetes.io/instance";
@@ -47,7 +47,7 @@ final class ElasticsearchDiagnosis {
                             "previously joined a cluster with UUID",
                             Fact.hasData(),
                             Fact.cause("its volume belongs to another cluster than the one that runs now")
-                                    .why("empty members may have bootstrapped a new cluster, and then this volume has"
+                                    .why("empty nodes may have bootstrapped a new cluster, and then this volume has"
                                             + " the only copy of the old data: keep it"))
                     .until(HAS_MASTER),
             LogMessage.of("flood stage disk watermark .* exceeded on", ElasticsearchDiagnosis::floodStage)
@@ -67,7 +67,7 @@ final class ElasticsearchDiagnosis {
         return List.of(problem, Fact.hasData(position, "cluster state " + state.group()));
     }
 
-    /** The master logs it about any member. */
+    /** The master logs this about any node. */
     private static List<Fact> floodStage(String line) {
         Matcher member =
                 Pattern.compile("exceeded on \\[[^\\]]*\\]\\[([^\\]]+)\\]").matcher(line);
@@ -113,17 +113,16 @@ final class ElasticsearchDiagnosis {
                         : List.of("curl", options));
     }
 
-    /** The status is that of the cluster, whichever member reports it. */
+    /** The status describes the whole cluster, whichever node reports it. */
     private static List<Fact> health(String answer) {
         if (!answer.contains("\"cluster_name\"")) {
-            return List.of(Fact.problem("it has not discovered a master").why("a majority of the masters must run"));
+            return List.of(Fact.problem("it has not discovered a master").why("a majority of the master-eligible nodes must run"));
         }
         String status = field(answer, "status");
         return status.equals("green")
                 ? List.of()
-                : List.of(Fact.problem("the cluster's health is " + status + ": " + field(answer, "unassigned_shards")
-                                + " shards are unassigned, and " + field(answer, "number_of_nodes")
-                                + " members have joined")
+                : List.of(Fact.problem("the cluster's health is " + status + "; unassigned shards: "
+                                + field(answer, "unassigned_shards") + ", nodes: " + field(answer, "number_of_nodes"))
                         .aboutCluster());
     }
 

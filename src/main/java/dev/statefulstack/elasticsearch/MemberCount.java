@@ -14,27 +14,27 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What another number of members asks of people. */
+/** How scaling affects a cluster, and the steps that it needs. */
 final class MemberCount {
     private static final Rule ALONE = Rule.error(
             "es-single-node-grows",
-            "with discovery.type: single-node, no other member can join; without it, the bootstrap checks are enforced",
+            "with discovery.type: single-node, no other node can join; without it, the bootstrap checks are enforced",
             "elastic/elasticsearch bootstrap/BootstrapChecks.java; Elastic documentation: discovery.type");
     private static final Rule HALF = MemberChecks.SCALE_DOWN;
     private static final Rule MASTER = Rule.warning(
             "es-fewer-masters",
-            "the cluster adjusts its voters by itself if one master at a time is removed",
+            "the cluster adjusts its voting configuration automatically if you remove one master at a time",
             "Elastic documentation: voting configurations");
     private static final Rule DATA = Rule.warning(
             "es-data-scale-down",
-            "shards that have no replica on another member are lost with it",
+            "shards that have no replica on another node are lost with the removed node",
             "Elastic documentation: cluster-level shard allocation filtering");
     private static final Rule UP =
-            Rule.info("es-scale-up", "members join and get shards by themselves", "Elastic documentation: add nodes");
+            Rule.info("es-scale-up", "new nodes join, and shards are rebalanced automatically", "Elastic documentation: add nodes");
 
     private MemberCount() {}
 
-    /** @param server as it was, where that can be seen */
+    /** @param server the server before the change, if it is known */
     static ScaleContract of(StatefulSetPair set, Server server, Server after) {
         int was = set.before().replicas();
         int is = set.after().replicas();
@@ -51,27 +51,27 @@ final class MemberCount {
                             Remedy.steps().then(Actions.rolled(set.after())));
         }
         String removed = String.join(",", set.removedPods());
-        // Else shards return to a member that is about to stop.
+        // Wait until the pods are gone, or shards would return to a node that is about to stop.
         Remedy remedy = Remedy.steps().then(List.of(Actions.gone(set.before(), set.removedPods())));
         String password = needsPassword(server)
-                ? " Set PASSWORD to the password of " + server.product().admin() + " before."
+                ? " First set PASSWORD to the password of " + server.product().admin() + "."
                 : "";
         if (server.isData()) {
             remedy.before(
-                    "Move the shards away from " + removed + ", and go on when the list shows none there." + password,
+                    "Relocate the shards from " + removed + ", and continue when the allocation shows none left there." + password,
                     List.of(
                             curl(server, "PUT", "_cluster/settings", allocation("\"" + removed + "\"")),
                             curl(server, "GET", "_cat/allocation?v", "").repeatedWhile(withShards(set.removedPods()))));
             remedy.after(
-                    "Let shards go everywhere again.",
+                    "Remove the shard allocation filter.",
                     List.of(curl(server, "PUT", "_cluster/settings", allocation("null"))));
         }
         if (server.isMaster()) {
             remedy.before(
-                    "Exclude " + removed + " from voting." + password,
+                    "Exclude " + removed + " from the voting configuration." + password,
                     List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "").disrupting()));
             remedy.after(
-                    "Forget the exclusions when the pods are gone.",
+                    "Clear the voting exclusions after the pods have terminated.",
                     List.of(curl(server, "DELETE", "_cluster/voting_config_exclusions", "")));
         }
         remedy.withoutVolumes(set);
@@ -81,7 +81,7 @@ final class MemberCount {
                 Effect.AT_RISK,
                 server.stopped(rule),
                 server.isMaster()
-                        ? is + " " + server.product().master() + (is == 1 ? " survives" : "s survive") + " the loss of "
+                        ? is + " " + server.product().master() + (is == 1 ? " tolerates" : "s tolerate") + " the loss of "
                                 + (is - 1) / 2
                         : "",
                 remedy);
@@ -89,10 +89,10 @@ final class MemberCount {
 
     private static String growing(Server server, boolean ofStack) {
         return ofStack
-                ? "two changes: first, still with one member, call .initialReplicas(1), which removes discovery.type; when it"
-                        + " is green, call .bootstrapped(), and then the new number"
-                : "two changes: first, still with one member, remove discovery.type and set discovery.seed_hosts; when it is"
-                        + " green, the new number, without " + server.founders();
+                ? "make two changes: first, still with one node, call .initialReplicas(1), which removes discovery.type; when the"
+                        + " cluster is green, call .bootstrapped() and scale up"
+                : "make two changes: first, still with one node, remove discovery.type and set discovery.seed_hosts; when the"
+                        + " cluster is green, scale up without " + server.founders();
     }
 
     private static String allocation(String names) {

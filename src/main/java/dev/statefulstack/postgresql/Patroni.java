@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What is true of PostgreSQL's servers in images that have Patroni too. */
+/** The system spec of PostgreSQL in images that include Patroni. */
 public final class Patroni {
     static final int SQL_PORT = 5432;
     static final int API_PORT = 8008;
@@ -31,7 +31,7 @@ public final class Patroni {
     static final String SCOPE = "PATRONI_SCOPE";
     static final String ETCD = "PATRONI_ETCD3_HOST";
 
-    /** By which Patroni finds its pods and its ConfigMaps. */
+    /** The label by which Patroni finds its pods and ConfigMaps. */
     static final String SCOPE_LABEL = Labels.OWN + "patroni";
 
     /**
@@ -50,7 +50,7 @@ public final class Patroni {
             .identities("PATRONI_NAME")
             .alone(
                     "(?i)patroni|replic|standby|basebackup",
-                    "keep one pod: the image starts Patroni only where it is told to. StatefulStack.postgresql(name) does that")
+                    "keep one pod: the image does not start Patroni by default. For standbys, use StatefulStack.postgresql(name)")
             .shrinking(PatroniChange::shrink)
             .credentials(PatroniCredentials::of)
             .comparing(PatroniChange::check, Rule.in(PatroniChange.class))
@@ -63,25 +63,25 @@ public final class Patroni {
             // this one.
             .endings(new Ending(
                     "system ID mismatch, node .* belongs to a different cluster",
-                    "the volume holds another database than the one that Patroni's store knows, and may be its only copy. Keep it,"
+                    "the volume holds a different database than the one registered in Patroni's DCS, and may be its only copy. Keep it,"
                             + " and do not run patronictl reinit. 'Most disks are lost' on the page of day-2 operations shows how"
-                            + " to return to it"))
+                            + " to recover it"))
             .beginning("", ".synchronousReplication()")
             .check(new PatroniCheck());
 
     private Patroni() {}
 
-    /** Not the stack's name: Patroni keeps its state in the ConfigMap {@code <scope>-config}, and the stack has its files in one. */
+    /** Not the stack's name: Patroni stores its state in the ConfigMap {@code <scope>-config}, which would collide with the stack's. */
     static String scope(String stack) {
         return stack + "-patroni";
     }
 
-    /** Where the clusters of a namespace have their keys in an etcd. */
+    /** The etcd key prefix of the clusters in a namespace. */
     static String keys(String namespace) {
         return "/patroni/" + namespace + "/";
     }
 
-    /** Whether the container starts Patroni, in whatever image. Sidecars often have its variables, but no port of its own. */
+    /** Whether the container starts Patroni, in any image. Sidecars often have its variables, but not its port. */
     static boolean runsIn(MapNode container) {
         ImageReference image = Workload.image(container);
         if (image != null && image.lastSegment().matches("patroni|spilo(-[0-9]+)?")) {
@@ -102,7 +102,7 @@ public final class Patroni {
                         .anyMatch(port -> Nodes.integer(port, 0, "containerPort") == API_PORT);
     }
 
-    /** The set's server where a stack made it, so that its files and variables are known; otherwise null. */
+    /** The server if a stack generated the StatefulSet, so that its files and variables are known; otherwise null. */
     static @Nullable Server ofStack(Workload set) {
         for (Server server : SPEC.servers(set)) {
             if (server.command("command").endsWith(SCRIPT)) {
@@ -112,9 +112,9 @@ public final class Patroni {
         return null;
     }
 
-    /** What {@link PostgreSqlConfig} wrote for the set; null where it is not among the manifests. */
+    /** The file that {@link PostgreSqlConfig} wrote for the StatefulSet; null if it is not among the manifests. */
     static @Nullable MapNode file(Workload set, List<Document> manifests) {
-        // A cluster has earlier versions too.
+        // A live cluster also has earlier revisions of the ConfigMap.
         Set<String> mounted = ConfigNames.in(set.template());
         for (Document document : manifests) {
             if (document.kind().equals("ConfigMap")
@@ -131,7 +131,7 @@ public final class Patroni {
         return read.isEmpty() ? null : read.get(0).root();
     }
 
-    /** The key of a Secret in the volume with this number; empty texts where there is none. */
+    /** The Secret key in the password volume with this number; empty strings if there is none. */
     static Env.SecretKey password(Workload set, int number) {
         Node secret = Nodes.find(Nodes.named(set.volumes(), PostgreSqlConfig.PASSWORD + number), "secret");
         List<MapNode> items = Nodes.maps(secret, "items");

@@ -25,36 +25,36 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What another version of the manifests means for servers under Patroni. */
+/** How a change of the manifests affects a Patroni cluster. */
 final class PatroniChange {
     private static final Rule STORE = Rule.error(
             "patroni-store-changed",
-            "old and new pods do not share a leader lock, so a rolling restart can give two primaries",
+            "old and new pods do not share a leader lock, so a rolling restart can cause a split brain with two primaries",
             "patroni/patroni patroni/ha.py");
 
     private static final Rule ETCD = Rule.error(
             "patroni-etcd-replaced",
-            "running members refuse an etcd that has lost its data, and nothing fails over without it",
+            "running members reject an etcd that has lost its data, and no failover is possible without it",
             "tried with Patroni 4.1.5");
 
     private static final Rule LEFT = Rule.info(
             "patroni-state-left",
-            "Patroni's store remembers the cluster, so members with empty volumes wait for a leader for ever",
+            "Patroni's DCS still has the cluster's state, so members with empty volumes wait for a leader forever",
             "patroni/patroni patroni/ha.py bootstrap");
 
     private static final Rule FOUNDED = Rule.warning(
             "patroni-only-at-founding",
-            "this counts only when the cluster or the database is created",
+            "this takes effect only when the cluster or the database is created",
             "patroni/patroni patroni/__main__.py apply_dynamic_configuration");
 
     private static final Rule LOWERED = Rule.info(
             "patroni-limit-lowered",
-            "a replica starts with the primary's limit where that is higher, so the rollout alone does not lower it",
+            "a standby starts with the primary's limit if that is higher, so the rollout alone does not lower it",
             "patroni/patroni patroni/postgresql/config.py effective_configuration");
 
     private static final Rule TLS = Rule.warning(
             "patroni-tls-changed",
-            "the servers take connections only with TLS or only without it, so a client that insists on the other way is refused",
+            "the servers accept either only TLS or only plaintext connections, so a client that requires the other is rejected",
             "PostgreSQL: the pg_hba.conf file, sslmode");
 
     private final StatefulSetPair set;
@@ -100,7 +100,7 @@ final class PatroniChange {
             add(
                     Effect.AT_RISK,
                     STORE,
-                    "the lock moves from " + store(old) + " to " + store(now),
+                    "the leader lock moves from " + store(old) + " to " + store(now),
                     Remedy.steps().stopFirst(set));
         } else {
             etcd(now);
@@ -121,7 +121,7 @@ final class PatroniChange {
         verdicts.add(effect, rule, set.pair().spot("spec", "template"), what, remedy);
     }
 
-    /** Also where the old image had no Patroni. The tags of other people's images may be versions of Patroni, which are below 10. */
+    /** Also covers an old image without Patroni. Third-party tags may be Patroni versions, which are below 10. */
     private boolean sameMajor() {
         Version is = Patroni.SPEC.version(set.after());
         if (is == null || is.major() < 10) {
@@ -137,10 +137,10 @@ final class PatroniChange {
                 Effect.AT_RISK,
                 SystemSpec.VERSION_REFUSED,
                 "postgresql " + was + " -> " + is,
-                // After pg_upgrade, Patroni's store and the replicas would still be those of the old cluster.
-                Remedy.fix("keep the version: PostgreSQL " + is + " does not start on the files of " + was
-                        + ". Make a new set with another name and " + is
-                        + ", and load each database into it with pg_dump and pg_restore"));
+                // After pg_upgrade, Patroni's DCS and the standbys would still belong to the old cluster.
+                Remedy.fix("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
+                        + ". Create a new StatefulSet with another name and " + is
+                        + ", and copy each database into it with pg_dump and pg_restore"));
         return false;
     }
 
@@ -151,7 +151,7 @@ final class PatroniChange {
         add(
                 Effect.AT_RISK,
                 STORE,
-                "the stack's Patroni takes the servers over",
+                "the stack's Patroni takes over the servers",
                 steps.after(
                         "Rebuild the indexes of databases whose collations have another version in the new image. Then start the applications.",
                         List.of(Actions.exec(
@@ -166,7 +166,7 @@ final class PatroniChange {
         return server.env(Patroni.ETCD).isEmpty() ? "ConfigMaps" : "the etcd " + server.env(Patroni.ETCD);
     }
 
-    /** The address stays, and the members behind it go or get other volumes. */
+    /** The etcd address is unchanged, but its StatefulSet is removed or gets new volumes. */
     private void etcd(Server server) {
         String[] address = server.env(Patroni.ETCD).split("\\.", -1);
         if (address.length < 2) {
@@ -181,15 +181,15 @@ final class PatroniChange {
                 add(
                         Effect.AT_RISK,
                         ETCD,
-                        old.document() + " has the leader lock, and is removed",
-                        Remedy.fix("keep it, or name another etcd in .leaderIn(...)"));
+                        old.document() + " holds the leader lock, and is removed",
+                        Remedy.fix("keep it, or pass another etcd to .leaderIn(...)"));
             } else if (Collections.disjoint(claims(old), claims(now.get(0)))
                     && !claims(old).isEmpty()) {
                 String restart = Kubectl.call(set.after().document(), "delete", "pod", "-l", selector(server));
                 add(
                         Effect.AT_RISK,
                         ETCD,
-                        old.document() + " has the leader lock, and gets other volumes. The members need: " + restart,
+                        old.document() + " holds the leader lock, and gets new volumes. The members then need: " + restart,
                         Remedy.steps().after("Restart all members when the new etcd is ready.", List.of(Actions.call(set.after().document(), "delete", "pod", "-l", selector(server)))));
             }
         }
@@ -214,11 +214,11 @@ final class PatroniChange {
                 add(
                         Effect.IGNORED,
                         FOUNDED,
-                        "the database " + name + " stays, and " + owner + " can still log in",
+                        "the database " + name + " is not dropped, and " + owner + " can still log in",
                         Remedy.steps()
                                 .after(
                                         "Drop the database " + name
-                                                + " and its owner with psql, when nobody needs the data.",
+                                                + " and its owner with psql, once the data is no longer needed.",
                                         List.of()));
             } else if (!next.equals(owner)) {
                 add(
@@ -227,7 +227,7 @@ final class PatroniChange {
                         "the database " + name + " still belongs to " + owner,
                         Remedy.steps()
                                 .after(
-                                        "Give the database to " + next + ". Its tables keep their owners.",
+                                        "Change the database's owner to " + next + ". Its tables keep their owners.",
                                         List.of(Actions.exec(
                                                 set.after(),
                                                 set.after().firstPod(),
@@ -251,7 +251,7 @@ final class PatroniChange {
                             : "clients that need TLS are refused from now on",
                     Remedy.steps()
                             .before(
-                                    "Give all clients sslmode=prefer, which works before and after the change.",
+                                    "Configure all clients with sslmode=prefer, which works before and after the change.",
                                     List.of()));
         }
     }
@@ -289,12 +289,12 @@ final class PatroniChange {
         add(
                 Effect.IN_PLACE,
                 LOWERED,
-                String.join(" and ", lowered) + " is lowered",
+                String.join(" and ", lowered) + (lowered.size() == 1 ? " is lowered" : " are lowered"),
                 Remedy.steps()
-                        .after("Restart the primary's server, and the replicas when they have heard of it.", commands));
+                        .after("Restart PostgreSQL on the primary, and then on the standbys once they have received the new value.", commands));
     }
 
-    /** With Patroni's defaults; 0 for parameters of which a replica may have less than the primary. */
+    /** Uses Patroni's defaults; 0 for parameters that may be lower on a standby than on the primary. */
     private static int limit(MapNode file, String name) {
         int usual = switch (name) {
             case "max_connections" -> 100;
@@ -304,8 +304,8 @@ final class PatroniChange {
             case "max_prepared_transactions" -> 0;
             default -> -1;
         };
-        String said = Nodes.text(file, "shared", "postgresql", "parameters", name);
-        return usual < 0 ? 0 : Names.isDecimal(said, 9) ? Integer.parseInt(said) : usual;
+        String configured = Nodes.text(file, "shared", "postgresql", "parameters", name);
+        return usual < 0 ? 0 : Names.isDecimal(configured, 9) ? Integer.parseInt(configured) : usual;
     }
 
     private static void removed(Pair pair, Workload set, Verdicts verdicts) {
@@ -324,7 +324,7 @@ final class PatroniChange {
                 "Patroni's state stays in " + store(server) + ". If you delete the volumes, delete it too: " + command);
     }
 
-    /** Other people's manifests have Patroni's own file. */
+    /** Third-party manifests contain Patroni's own configuration file. */
     private static void bootstrap(Pair pair, Document before, Document after, Verdicts verdicts) {
         Nodes.strings(before.root(), "data").forEach((key, was) -> {
             String is = Nodes.text(after.root(), "data", key);
@@ -336,10 +336,10 @@ final class PatroniChange {
                         Effect.IGNORED,
                         FOUNDED,
                         pair.spot("data", key),
-                        "Patroni does not read the section bootstrap again",
+                        "Patroni does not read the bootstrap section again",
                         Remedy.steps()
                                 .after(
-                                        "Make the changes of bootstrap.dcs with patronictl edit-config in one of the pods, unless a Job does that.",
+                                        "Apply the changes in bootstrap.dcs with patronictl edit-config in one of the pods, unless a Job does that.",
                                         List.of()));
             }
         });
@@ -351,7 +351,7 @@ final class PatroniChange {
                 : "";
     }
 
-    /** Pods that go stop together, so a primary among them may hand over to another one that goes. */
+    /** The removed pods terminate together, so a primary among them might switch over to another removed pod. */
     static @Nullable Remedy shrink(StatefulSetPair set) {
         if (set.keptPods() == 0 || set.before().containers().stream().noneMatch(Patroni::runsIn)) {
             return null;
@@ -362,10 +362,10 @@ final class PatroniChange {
         String pod = kept.get(kept.size() - 1);
         String stays = "patronictl list -f tsv | grep -w Leader | cut -f 2 | grep -x -e "
                 + String.join(" -e ", kept.stream().map(Kubectl::word).toList());
-        // patronictl ends with 0 after a switchover that failed.
+        // patronictl exits with 0 even after a failed switchover.
         return Remedy.steps()
                 .before(
-                        "If the primary is among the members that go, hand over to " + pod
+                        "If the primary is among the members to be removed, switch over to " + pod
                                 + " with patronictl switchover.",
                         server == null
                                 ? List.of()
