@@ -193,15 +193,15 @@ class OpenSearchTest {
     /** The smallest edits of a running cluster, and the verdicts on them. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            replicas: 3          | replicas: 1        | es-masters-scale-down         | 1 cluster manager survives the loss of 0
-            replicas: 3          | replicas: 2        | es-fewer-masters              | 2 cluster managers survive the loss of 0
+            replicas: 3          | replicas: 1        | es-masters-scale-down         | 1 cluster manager tolerates the loss of 0
+            replicas: 3          | replicas: 2        | es-fewer-masters              | 2 cluster managers tolerate the loss of 0
             replicas: 3          | replicas: 5        | es-scale-up                   | ''
             value: logs          | value: more        | es-cluster-name-changed       | logs -> more
             search-2             | search-2,search-3  | es-initial-masters-changed    | search-2,search-3
             cluster_manager,data | data               | es-role-removed               | without cluster_manager
             :2.19.3              | :3.1.0             | es-new-major                  | OpenSearch 2.19.3 -> 3.1.0
             :2.19.3              | :2.19.1            | es-image-older                | OpenSearch 2.19.3 -> 2.19.1
-            DISABLE_SECURITY_PLUGIN | NOTHING         | es-transport-security-changed | members start to speak TLS
+            DISABLE_SECURITY_PLUGIN | NOTHING         | es-transport-security-changed | TLS between nodes is enabled
             """)
     void planKnowsWhatAChangeMeans(String from, String to, String rule, String what) {
         assertThat(plan(GOOD, edited(GOOD, from, to)).verdicts()).anySatisfy(verdict -> {
