@@ -218,7 +218,7 @@ class ImportTest {
                         "elastic.co/elasticsearch/elasticsearch:9.1.2\")\n        .replicas(2)",
                         ".dedicatedMasters(3).masterCpu(\"1\").masterMemory(\"2Gi\").masterStorage(\"9Gi\")",
                         ".insecure()",
-                        "// - the set east-elasticsearch-ingest: ");
+                        "// - the StatefulSet east-elasticsearch-ingest: ");
     }
 
     /** Without it, nobody can log in after the move: the chart has the password on no volume. */
@@ -690,7 +690,7 @@ class ImportTest {
         assertThat(script(release("east-master", "elasticsearch", 3, image)
                         + release("east-data", "elasticsearch", 3, image)
                         + release("east-ingest", "elasticsearch", 2, image)))
-                .contains("the set east-ingest: the nodes with data do its work")
+                .contains("the StatefulSet east-ingest: the data nodes take over its role")
                 .doesNotContain("keep its YAML");
     }
 

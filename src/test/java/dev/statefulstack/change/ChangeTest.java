@@ -345,7 +345,7 @@ class ChangeTest {
                 "          value: \"false\"\n",
                 "          value: \"true\"\n        - {name: xpack.security.http.ssl.enabled, value: \"true\"}\n");
         Verdict verdict = only(between(release, now), "es-transport-security-changed");
-        assertThat(verdict.what()).startsWith("old members accept a certificate only for the address that they call");
+        assertThat(verdict.what()).startsWith("old nodes verify hostnames in certificates");
         assertThat(between(release, now).text()).doesNotContain("Prepare the clients");
         assertThat(between(off, now).text()).contains("Prepare the clients");
         String mode = "        - {name: ELASTICSEARCH_TLS_VERIFICATION_MODE, value: certificate}\n";
@@ -353,7 +353,7 @@ class ChangeTest {
                                 between(release.replace("        volumeMounts:", mode + "        volumeMounts:"), now),
                                 "es-transport-security-changed")
                         .what())
-                .contains("certificates of different authorities");
+                .contains("certificates from different CAs");
         assertThat(between(release, release.replace("9.1.0", "9.1.1")).verdicts())
                 .noneMatch(each -> each.id().equals("es-transport-security-changed"));
     }

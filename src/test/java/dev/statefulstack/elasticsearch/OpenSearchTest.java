@@ -135,7 +135,7 @@ class OpenSearchTest {
     @CsvSource(delimiter = '|', textBlock = """
             opensearch-demo-certificates | DISABLE_INSTALL_DEMO_CONFIG | OPENSEARCH_INITIAL_ADMIN_PASSWORD | installs demo certificates
             opensearch-password-ignored  | '        - name: cluster.name\n' | '        - {name: OPENSEARCH_INITIAL_ADMIN_PASSWORD, valueFrom: {secretKeyRef: {name: search, key: admin}}}\n        - name: cluster.name\n' | has no effect
-            es-http-probe-with-security  | '          tcpSocket:\n            port: http' | '          httpGet: {path: /, port: http, scheme: HTTPS}' | without a password
+            es-http-probe-with-security  | '          tcpSocket:\n            port: http' | '          httpGet: {path: /, port: http, scheme: HTTPS}' | without credentials
             """)
     void aMistakeWithSecurityIsAWarning(String rule, String from, String to, String what) {
         assertThat(findings(edited(SECURED, from, to))).anySatisfy(finding -> {
@@ -271,7 +271,7 @@ class OpenSearchTest {
                 .map(Step::commands)
                 .flatMap(List::stream)
                 .collect(Collectors.joining("\n"));
-        assertThat(commands).contains("-sk -u \"admin:$PASSWORD\" -X PUT 'https://localhost:9200/_cluster/settings'");
+        assertThat(commands).containsPattern("curl -sk .*-X PUT https://localhost:9200/_cluster/settings .* -u \"admin:\\$PASSWORD\"");
     }
 
     @Test

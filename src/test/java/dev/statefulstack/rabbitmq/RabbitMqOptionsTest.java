@@ -68,14 +68,14 @@ class RabbitMqOptionsTest {
             value = {
                 "{\"vhosts\": [{\"name\": \"shop\"}] } | ",
                 "{\"a\": -1.5e3, \"b\": [true, null, \"\\u00e4 \\n\"], \"c\": {}} | ",
-                "{\"vhosts\": [{\"name\": \"shop\"} | line 1, column 29: the text ends before the last ]",
+                "{\"vhosts\": [{\"name\": \"shop\"} | line 1, column 29: the JSON ends before the last ]",
                 "{vhosts: [shop]} | line 1, column 2: a key has no double quotes",
-                "{\"vhosts\": ['shop']} | line 1, column 13: this is no value of JSON",
+                "{\"vhosts\": ['shop']} | line 1, column 13: this is not a JSON value",
                 "{\"vhosts\": [],} | line 1, column 15: there is a comma before this }",
-                "{\"vhosts\" []} | line 1, column 11: there is no colon behind the key",
+                "{\"vhosts\" []} | line 1, column 11: there is no colon after the key",
                 "{\"vhosts\": []} {} | line 1, column 16: there is more after the end of the object",
-                "{\"a\": 01} | line 1, column 7: this is no value of JSON",
-                "{\"a\": \"\\x\"} | line 1, column 8: JSON does not know this escape"
+                "{\"a\": 01} | line 1, column 7: this is not a JSON value",
+                "{\"a\": \"\\x\"} | line 1, column 8: this is not a valid JSON escape"
             })
     void definitionsAreStrictJson(String json, @Nullable String problem) {
         List<Finding> found = warnings(THREE.definitions(json, "users", "users.json"));
