@@ -1065,8 +1065,8 @@ spec:
         severity: critical
         stack: elasticsearch
       annotations:
-        description: "It has no master and refuses writes, or the password of the exporter is wrong. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: The cluster does not tell its health."
+        description: "It has no elected master and rejects writes, or the exporter's password is wrong. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: The cluster does not report its health."
       alert: ElasticsearchNoAnswer
       expr: |-
         up{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe",service=~".*-metrics"} == 1
@@ -1077,8 +1077,8 @@ spec:
         severity: critical
         stack: elasticsearch
       annotations:
-        description: "Searches miss their documents, and writes to them fail. GET _cluster/allocation/explain says why. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: The cluster is red: some shards have no copy that works."
+        description: "Searches miss the documents in these shards, and writes to them fail. GET _cluster/allocation/explain shows why. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: The cluster is red: some primary shards are unassigned."
       alert: ElasticsearchShardsMissing
       expr: max(elasticsearch_cluster_health_status{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe",color="red"}) == 1
       for: 5m
@@ -1087,8 +1087,8 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "One more lost member can lose data. GET _cluster/allocation/explain says why. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: The cluster is yellow: some shards lack replicas."
+        description: "Losing one more node can lose data. GET _cluster/allocation/explain shows why. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: The cluster is yellow: some replica shards are unassigned."
       alert: ElasticsearchReplicasMissing
       expr: |-
         (max(elasticsearch_cluster_health_status{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe",color="yellow"}) == 1

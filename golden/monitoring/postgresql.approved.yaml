@@ -1303,7 +1303,7 @@ spec:
         severity: critical
         stack: postgresql
       annotations:
-        description: "Clients cannot write. Patroni needs the store of its lock, and a replica that is not far behind. To diagnose: statefulstack doctor -n production --ask-servers"
+        description: "Clients cannot write. To fail over, Patroni needs its DCS (the Kubernetes API or etcd) and a standby with little replication lag. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: No member is the primary."
       alert: PostgreSQLNoPrimary
       expr: |-
@@ -1315,7 +1315,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Its data is old, and a failover to it takes long or loses commits. To diagnose: statefulstack doctor -n production --ask-servers"
+        description: "It serves stale data, and a failover to it is slow or loses commits. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: {{ $labels.pod }} does not stream from the primary, or is more than 64 MB behind."
       alert: PostgreSQLReplicaBehind
       expr: |-
@@ -1328,7 +1328,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "At the limit, new clients get errors. Make the pools of the applications smaller. To diagnose: statefulstack doctor -n production --ask-servers"
+        description: "At the limit, new connections are rejected. Shrink the applications' connection pools. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: More than 80% of max_connections are in use."
       alert: PostgreSQLConnectionsNearlyUsed
       expr: sum by (pod) (pg_stat_database_numbackends{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}) > 0.8
@@ -1338,7 +1338,7 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Clients may get no connection either. If the password of postgres has changed, delete this pod. No line of .hba(...) may keep postgres out. To diagnose: statefulstack doctor -n production --ask-servers"
+        description: "Clients may be unable to connect too. If the password of postgres was rotated, delete this pod. Check that no .hba(...) line rejects postgres. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: The exporter {{ $labels.pod }} cannot log in."
       alert: PostgreSQLLoginFails
       expr: pg_up{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"} == 0

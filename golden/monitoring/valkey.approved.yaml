@@ -1253,8 +1253,8 @@ spec:
         severity: critical
         stack: valkey
       annotations:
-        description: "Clients cannot write. Two Sentinels must run to choose a new one. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/valkey: No server answers as the primary."
+        description: "Clients cannot write. A failover needs two running Sentinels. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: No server is the primary."
       alert: ValkeyNoPrimary
       expr: |-
         count(redis_up{namespace="production",service=~"valkey-metrics-headless"})
@@ -1266,8 +1266,8 @@ spec:
         severity: warning
         stack: valkey
       annotations:
-        description: "Its data grows old, and it cannot take over without a loss. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/valkey: The server of {{ $labels.pod }} gets nothing from the primary."
+        description: "It serves stale data, and a failover to it loses writes. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The replica monitored by {{ $labels.pod }} has lost its link to the primary."
       alert: ValkeyReplicaCutOff
       expr: |-
         (min by (pod) (redis_master_link_up{namespace="production",service=~"valkey-metrics-headless"}) == 0)
@@ -1279,7 +1279,7 @@ spec:
         stack: valkey
       annotations:
         description: "At the limit, it refuses writes. Delete keys, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/valkey: The server of {{ $labels.pod }} uses more than 90% of maxmemory."
+        summary: "production/valkey: The server monitored by {{ $labels.pod }} uses more than 90% of maxmemory."
       alert: ValkeyMemoryNearlyUsed
       expr: |-
         redis_memory_used_bytes{namespace="production",service=~"valkey-metrics-headless"} / (redis_memory_max_bytes{namespace="production",service=~"valkey-metrics-headless"} > 0) > 0.9
@@ -1290,8 +1290,8 @@ spec:
         severity: critical
         stack: valkey
       annotations:
-        description: "New clients get errors. Look for one that does not close its connections. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/valkey: The server of {{ $labels.pod }} has reached maxclients."
+        description: "New connections are rejected. Look for a client that leaks connections. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The server monitored by {{ $labels.pod }} has reached maxclients."
       alert: ValkeyConnectionsRefused
       expr: increase(redis_rejected_connections_total{namespace="production",service=~"valkey-metrics-headless"}[5m]) > 0
       for: 2m
