@@ -71,7 +71,7 @@ class PostgreSqlPlanTest {
     void clientsAreToldOfTls() throws IOException {
         String tls = SHOP.tls("shop-tls").yaml();
         assertThat(plan(SHOP.yaml(), tls))
-                .containsSubsequence("clients without TLS are refused", "sslmode=prefer", "kubectl apply");
+                .containsSubsequence("sslmode=prefer", "kubectl apply", "clients without TLS are refused");
         assertThat(plan(tls, SHOP.yaml())).contains("clients that need TLS are refused");
         assertThat(plan(tls, SHOP.tls("other").yaml())).doesNotContain("patroni-tls-changed");
     }
