@@ -51,7 +51,7 @@ final class ValkeyCredentials {
                         .membersCa());
     }
 
-    /** Stacks set {@code tls-auto-reload-interval} where the server has it. */
+    /** Stacks set {@code tls-auto-reload-interval} if the server supports it. */
     private static boolean reloads(MapNode container) {
         ImageReference image = Workload.image(container);
         Version version = image == null || !image.lastSegment().equals("valkey") ? null : image.version();
@@ -60,7 +60,7 @@ final class ValkeyCredentials {
                 && Nodes.argument(container, "--tls-cert-file") == null;
     }
 
-    /** The file that the argument names, or where a stack mounts it. */
+    /** The file that the argument names, or else the paths at which a stack mounts it. */
     private static List<String> files(MapNode container, String argument, String ofStack) {
         Nodes.Argument given = Nodes.argument(container, argument);
         return new ArrayList<>(

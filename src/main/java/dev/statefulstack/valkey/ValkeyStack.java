@@ -32,9 +32,10 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * A Valkey with a primary, replicas, and three Sentinels that replace a lost primary. The image of Redis makes it a Redis.
+ * Valkey or Redis with a primary, replicas, and three Sentinels for automatic failover.
  *
- * <p>It needs a Secret with the password of servers and clients. With one replica it is a single server, without Sentinels.
+ * <p>It needs an existing Secret with the password for servers and clients. With {@code replicas(1)}, it is a single server
+ * without Sentinels.
  */
 @CheckReturnValue
 public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
@@ -45,7 +46,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     static final Option<String> METRICS = Option.of("metrics");
     static final Option<KeyValue> CONFIG = Option.of("config");
 
-    /** The one that its makers maintain longest. */
+    /** The Redis series with the longest upstream support. */
     private static final String REDIS_IMAGE = Valkey.OF_REDIS.defaultImage();
 
     private static final String SH = "sh";
@@ -53,10 +54,10 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     private static final String OF_PASSWORD =
             "the password of servers and clients, without quotes, spaces, # and backslashes";
 
-    /** Lines that a file can have several of. */
+    /** Directives that may appear several times. */
     static final String REPEATED = "rename-command|loadmodule|client-output-buffer-limit|user";
 
-    /** What objects are called after. It stays when the image changes: selectors cannot. */
+    /** What the objects are named after. It does not follow the image, because selectors are immutable. */
     private final SystemSpec system;
 
     private ValkeyStack(SystemSpec system, Options options) {
@@ -64,75 +65,76 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         this.system = system;
     }
 
-    /** A Valkey called {@code name}, which is also the name of its StatefulSet, and by which Sentinels know the primary. */
+    /** Creates a Valkey stack named {@code name}, which is also the name of its StatefulSet and Sentinel's master name. */
     public static ValkeyStack named(String name) {
         return new ValkeyStack(Valkey.SPEC, options(name, Valkey.VALKEY.defaultImage(), "10Gi", "500m", "1Gi"));
     }
 
-    /** The same servers and options with the image of Redis. Labels, ports and files are called after Redis. */
+    /** Creates the same stack with the Redis image. Labels, ports and files are named after Redis. */
     public static ValkeyStack redis(String name) {
         return new ValkeyStack(Valkey.REDIS, options(name, REDIS_IMAGE, "10Gi", "500m", "1Gi"));
     }
 
     /**
-     * Sets the Secret with the password of servers, Sentinels and clients. It has no quotes, spaces, {@code #} or
-     * backslashes. Default: the key {@code password} of the Secret with the stack's name.
+     * Reads the password for servers, Sentinels and clients from a Secret key. It must not contain quotes, spaces, {@code #} or
+     * backslashes. Default: the key {@code password} of the Secret named after the stack.
      */
     public ValkeyStack password(String secret, String key) {
         return record(PASSWORD, Env.SecretKey.of(secret, key, OF_PASSWORD), secret, key);
     }
 
     /**
-     * Encrypts all traffic. {@link #certificateNames} lists the names that the certificate needs.
+     * Enables TLS for client, replication and Sentinel traffic. {@link #certificateNames} lists the DNS names that the certificate
+     * must cover.
      *
-     * @param secret an existing one of type {@code kubernetes.io/tls}, with the keys {@code tls.crt}, {@code tls.key}
-     *     and {@code ca.crt}, as cert-manager makes them
+     * @param secret an existing Secret of type {@code kubernetes.io/tls} with the keys {@code tls.crt}, {@code tls.key}
+     *     and {@code ca.crt}, as cert-manager creates it
      */
     public ValkeyStack tls(String secret) {
         return record(TLS, Env.SecretKey.of(secret, "tls.crt"), secret);
     }
 
     /**
-     * Lets cert-manager make the certificate of {@link #tls}, with the names, the key and the usages that the servers need,
-     * and renew it. It fills the Secret, and replaces what the Secret holds.
+     * Uses cert-manager to issue and renew the certificate of {@link #tls}, with the names, key and usages that the servers need.
+     * It overwrites the Secret's contents.
      *
-     * @param issuer of an authority of your own, since public ones sign no names of a cluster
+     * @param issuer a private CA, because public CAs do not sign cluster-internal names
      */
     public ValkeyStack certificateFrom(Issuer issuer) {
         return issuer(issuer);
     }
 
     /**
-     * Keeps data in memory only, for a cache: a server that restarts gets it from the others. When the memory is full, the
-     * keys that were used least recently go.
+     * Disables persistence, for a cache: a restarted server resyncs from the others. When memory is full, the least recently used
+     * keys are evicted ({@code allkeys-lru}).
      */
     public ValkeyStack withoutDisk() {
         return record(WITHOUT_DISK, true);
     }
 
     /**
-     * Adds two HAProxies that send clients to the primary, for clients that do not speak to Sentinels.
-     * {@link #clientView} then has their address.
+     * Adds two HAProxy pods that route connections to the primary, for clients that do not support Sentinel.
+     * {@link #clientView} then returns their address.
      *
-     * @param image an official one, such as {@code haproxy:3.2}
+     * @param image an official HAProxy image, such as {@code haproxy:3.2}
      */
     public ValkeyStack proxy(String image) {
         return set(PROXY, image);
     }
 
     /**
-     * Adds an exporter for each server, which Prometheus can read on port 9121. They are pods of their own, so a new
-     * version of them restarts no server.
+     * Adds a Prometheus exporter for each server, on port 9121. The exporters run in separate pods, so upgrading them
+     * restarts no server.
      *
-     * @param image of the exporter that most dashboards are made for, such as {@code oliver006/redis_exporter:v1.80.0}
+     * @param image a redis_exporter image, such as {@code oliver006/redis_exporter:v1.80.0}
      */
     public ValkeyStack metrics(String image) {
         return set(METRICS, image);
     }
 
     /**
-     * Sets a line of the server's configuration file, or replaces a computed or an earlier one. Lines such as {@code rename-command}
-     * are added.
+     * Sets a directive in the server's configuration file, overriding a computed or earlier value. Repeatable directives, such as
+     * {@code rename-command}, are appended instead.
      */
     public ValkeyStack config(String key, String value) {
         return key != null && key.matches(REPEATED)
@@ -141,7 +143,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     }
 
     /**
-     * The DNS names that the certificate of {@link #tls} needs. It stays valid when the number of servers changes.
+     * Returns the DNS names that the certificate of {@link #tls} must cover. The certificate stays valid when you scale the stack.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -158,7 +160,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         String sentinel = name + "-sentinel";
         List<String> headless = List.of(Identity.headless(name), Identity.headless(sentinel));
         List<String> names = dns.certificateNames(headless, name, sentinel, name + "-proxy");
-        // Scripts ask the server in their own pod.
+        // Scripts connect to the server in their own pod.
         names.addAll(List.of("localhost", "127.0.0.1"));
         return names;
     }
@@ -168,7 +170,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         return new ValkeyStack(system, options);
     }
 
-    /** Servers, Sentinels and proxies ask for the same. */
+    /** Servers, Sentinels and proxies require the same credentials. */
     @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         Env.SecretKey tls = settings.options().find(TLS);
@@ -198,7 +200,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         return Version.of(7, 0, 0);
     }
 
-    /** Sentinels do, and their number is fixed. */
+    /** Returns false: only Sentinels vote, and there are always three. */
     @Override
     protected boolean votes() {
         return false;
@@ -227,7 +229,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         ValkeyFiles files = files(settings);
         CustomStack server =
                 common(members, settings).port(system.name(), 6379).file(files.settingsFile(), files.configuration());
-        // A replica without a disk also writes what it gets into a file first.
+        // Even without persistence, a replica writes the RDB of a full sync to a file first.
         boolean hasDisk = settings.options().find(WITHOUT_DISK) == null;
         server = hasDisk
                 ? server.data("/data").file(files.path("aof.sh"), files.aof())
@@ -242,7 +244,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
                     : server.command(program, files.settingsFile());
             return server.arg("--requirepass")
                     .arg(password)
-                    // For a copy of another server.
+                    // Lets it replicate from another server, as in a migration.
                     .arg("--masterauth")
                     .arg(password)
                     .startup(ping.every(5).failures(120))
@@ -263,24 +265,24 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
                         .timeout(10)
                         .failures(120))
                 .readiness(Probe.exec(SH, files.path("ready.sh")).every(5))
-                // For a minute: Sentinels' own repairs take up to half of it.
+                // Tolerates a minute of failures: Sentinel's own reconfiguration takes up to half of that.
                 .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(10).failures(6))
                 .beforeStop(SH, files.path("before-stop.sh"))
                 .grace(60);
     }
 
-    /** What a pod needs that speaks to the Sentinels, or is one. */
+    /** What a Sentinel needs, and a pod that queries Sentinels. */
     private CustomStack watched(CustomStack pod, Settings settings) {
         ValkeyFiles files = files(settings);
         return pod.env("SELF", Peers.self("{host}"))
-                // Sentinel does nothing else while it waits for DNS.
+                // Sentinel blocks while it waits for DNS.
                 .env("RES_OPTIONS", "timeout:1 attempts:2")
                 .file(files.path("lib.sh"), files.library())
                 // Sentinels need up to 15 seconds to find a pod that has a new address.
                 .minReady(20);
     }
 
-    /** Clients ask the Sentinels for the primary, or go through the proxies: no Service can tell it from the replicas. */
+    /** Clients query Sentinel for the primary, or use the proxies: no Service selector can tell the primary from the replicas. */
     @Override
     protected Plan complete(Plan members, Settings settings) {
         String exporter = settings.options().find(METRICS);
@@ -292,7 +294,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         plan = exporter == null ? plan : plan.with(planOf(exporters(exporter, settings)));
         Env.SecretKey tls = settings.options().find(TLS);
         if (tls != null) {
-            // A server that connects to another one has its own certificate for both.
+            // Servers use the same certificate as TLS servers and as TLS clients.
             plan = plan.withCertificates(List.of(settings.certificate(
                     tls.secret(),
                     certificateNames(settings),
@@ -311,7 +313,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
 
     private CustomStack sentinels(Settings settings) {
         ValkeyFiles files = files(settings);
-        // With TLS, a server logs an error for each connection that only opens.
+        // Not a TCP probe: with TLS, a server logs an error for each connection without a handshake.
         Probe pong = Probe.exec(SH, "-c", ". " + files.path("lib.sh") + "; [ \"$(ask 127.0.0.1 26379 ping)\" = PONG ]");
         CustomStack sentinel = watched(common(besides(settings, "sentinel"), settings), settings)
                 .replicas(ValkeyFiles.SENTINELS)
@@ -345,7 +347,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
                 .grace(10);
     }
 
-    /** Each one has the number of its server. */
+    /** Each exporter scrapes the server with the same ordinal. */
     private CustomStack exporters(String image, Settings settings) {
         boolean hasTls = settings.options().find(TLS) != null;
         String server = settings.dns().member(settings.name() + "-$(ORDINAL)", Identity.headless(settings.name()));
