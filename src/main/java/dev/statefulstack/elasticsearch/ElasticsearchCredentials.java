@@ -1,6 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.change.Credential;
+import dev.statefulstack.change.Credential.Format;
 import dev.statefulstack.change.Credential.Read;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
@@ -17,7 +18,8 @@ final class ElasticsearchCredentials {
             "elasticsearch-reset-password",
             "--interactive",
             "--username",
-            "elastic");
+            "elastic")
+                    .generated(Format.PASSWORD);
 
     /** Source: opensearch-project/security SecuritySettingsConfigurer.java, AccountApiAction.java. */
     private static final Credential OPENSEARCH_PASSWORD = Credential.initialPassword(
@@ -52,6 +54,7 @@ final class ElasticsearchCredentials {
                 all.add(MONITORING);
             } else if (runs && TLS_FILE.matcher(name).matches()) {
                 Credential file = Credential.of(name, Read.RELOAD)
+                        .generated(Format.CERTIFICATE)
                         .files(value.startsWith("/") ? value : product.config() + "/" + value)
                         .how("nodes reload it without a restart");
                 all.add(name.endsWith("transport.ssl.certificate_authorities") ? file.membersCa() : file);

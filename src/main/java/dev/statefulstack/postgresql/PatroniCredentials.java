@@ -1,6 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Credential;
+import dev.statefulstack.change.Credential.Format;
 import dev.statefulstack.change.Credential.Read;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
@@ -28,18 +29,22 @@ final class PatroniCredentials {
                 Credential.of("superuser password", Read.RELOAD)
                         .files(SUPERUSER)
                         .how(SET_BY_PRIMARY)
+                    .generated(Format.PASSWORD)
                         .ofClients(),
                 // If the reference changes, a restarted standby cannot stream: the primary still has the old password.
                 Credential.of("replication password", Read.RELOAD)
                         .files(REPLICATION)
                         .how(SET_BY_PRIMARY)
+                    .generated(Format.PASSWORD)
                         .shared(),
                 Credential.of("password of a database owner", Read.RELOAD)
                         .files(owners)
                         .how(SET_BY_PRIMARY)
+                    .generated(Format.PASSWORD)
                         .ofClients(),
                 Credential.of("certificate", Read.RELOAD)
                         .files(PostgreSqlConfig.TLS_FOLDER + "/tls.crt", PostgreSqlConfig.TLS_FOLDER + "/tls.key")
+                        .generated(Format.CERTIFICATE)
                         .how("servers reload it without a restart"),
                 // Without member.py, Patroni creates these roles only at bootstrap.
                 Credential.of("password of a Patroni role", Read.BY_HAND)
