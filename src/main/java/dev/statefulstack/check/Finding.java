@@ -4,10 +4,10 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.tree.Position;
 
 /**
- * Something wrong or risky, with all that is needed to mend it.
+ * A mistake or risk that a rule found, with what is needed to fix it.
  *
- * @param path the option, or the resource and the way to the value in it
- * @param position of the value in a file; {@link Position#NONE} where it was read from none
+ * @param path the option, or the resource and the path of the field in it
+ * @param position of the value in its file; {@link Position#NONE} if it was not read from a file
  * @param what the values that were found
  * @param fix what to type instead
  * @param origin the line of the user's code that it comes from, such as {@code PlatformStacks.java:42}, or the chart's
@@ -15,7 +15,7 @@ import dev.statefulstack.tree.Position;
  */
 @CheckReturnValue
 public record Finding(Rule rule, String path, Position position, String what, String fix, String origin) {
-    /** A finding that comes from no file. */
+    /** Creates a finding without a position in a file. */
     public Finding(Rule rule, String path, String what, String fix, String origin) {
         this(rule, path, Position.NONE, what, fix, origin);
     }
@@ -36,13 +36,13 @@ public record Finding(Rule rule, String path, Position position, String what, St
         return rule.source();
     }
 
-    /** @deprecated it is called {@link #origin()} now */
+    /** @deprecated use {@link #origin()} */
     @Deprecated
     public String line() {
         return origin;
     }
 
-    /** The object that it is about, with its file; empty for an option of a stack, which is about all its objects. */
+    /** Returns the file and the affected object, or an empty string for a stack option, which affects all its objects. */
     String object() {
         if (path.isEmpty() || !Character.isUpperCase(path.charAt(0))) {
             return "";
@@ -52,7 +52,7 @@ public record Finding(Rule rule, String path, Position position, String what, St
         return position.file() + " " + (end < 0 ? path : path.substring(0, end));
     }
 
-    /** The same finding without the namespace of its object. */
+    /** Returns a copy whose path omits the object's namespace. */
     public Finding inAnyNamespace() {
         int name = path.indexOf(' ') + 1;
         int slash = path.indexOf('/', name);
@@ -62,24 +62,24 @@ public record Finding(Rule rule, String path, Position position, String what, St
                 : new Finding(rule, path.substring(0, name) + path.substring(slash + 1), position, what, fix, origin);
     }
 
-    /** The way to the value in its object; empty for an option of a stack, and for the object itself. */
+    /** Returns the field path within the object, or an empty string for a stack option and for the whole object. */
     public String field() {
         int end = object().isEmpty() ? -1 : path.indexOf(' ', path.indexOf(' ') + 1);
         return end < 0 ? "" : path.substring(end + 1);
     }
 
-    /** The option, the resource's path, or {@code file:line:column}. */
+    /** Returns the location: the option, the resource's path, or {@code file:line:column}. */
     public String where() {
         return position.line() > 0 ? position.toString() : path;
     }
 
-    /** The same finding at another line, for those who know better where it comes from. */
+    /** Returns a copy with another origin. */
     public Finding at(String origin) {
         return new Finding(rule, path, position, what, fix, origin);
     }
 
     /**
-     * Several lines without a final newline:
+     * Formats the finding as several lines, without a final newline:
      *
      * <pre>
      * error  kafka-two-voters  kafka: .replicas(2)  (PlatformStacks.java:42)

@@ -2,16 +2,16 @@ package dev.statefulstack.check;
 
 import java.util.Collection;
 
-/** The word that somebody meant. */
+/** Suggests a correction for a misspelt name, by edit distance. */
 public final class Nearest {
     private Nearest() {}
 
-    /** The one with the fewest differing letters; empty where none is near. */
+    /** Returns the known name with the smallest edit distance, or an empty string if none is close. */
     public static String to(String wanted, Collection<String> known) {
         return to(wanted, known, Math.min(3, wanted.length() / 3));
     }
 
-    /** The same with at most so many differing letters. */
+    /** Like {@link #to(String, Collection)}, with a maximum edit distance. */
     public static String to(String wanted, Collection<String> known, int most) {
         String best = "";
         int least = 1 + most;
@@ -25,7 +25,7 @@ public final class Nearest {
         return best;
     }
 
-    /** Letters to change, add, or leave out; {@code most} where there are that many or more. */
+    /** Returns the Levenshtein distance, capped at {@code most}. */
     private static int distance(String a, String b, int most) {
         if (a.equalsIgnoreCase(b)) {
             return 0;

@@ -2,16 +2,16 @@ package dev.statefulstack.check;
 
 import java.util.Locale;
 
-/** Texts of files for a terminal: control characters could steer it, and marks of direction could reorder what is shown. */
+/** Escapes untrusted text for a terminal: control characters could drive it, and bidirectional marks could reorder text. */
 public final class Printable {
     private Printable() {}
 
-    /** The text with such characters as escapes, such as {@code \\u001B}; lines stay lines. */
+    /** Replaces such characters with escapes such as {@code \\u001B}, and keeps line breaks. */
     public static String text(String text) {
         return escaped(text, true);
     }
 
-    /** The same as a single line. */
+    /** Like {@link #text}, but also escapes line breaks. */
     public static String line(String text) {
         return escaped(text, false);
     }

@@ -7,13 +7,13 @@ import java.util.Set;
 
 /** Collects findings. */
 public final class Report {
-    /** Up to here a scan is faster than a set, and loads nothing at a start. */
+    /** Up to this size a linear scan is faster than a set, and loads no classes at startup. */
     private static final int FEW = 16;
 
     private final List<Finding> findings = new ArrayList<>();
     private final Set<Finding> known = new HashSet<>();
 
-    /** Ids of general rules, each with the object of which a special rule knows more. */
+    /** Ids of general rules, each with the object for which a more specific rule supersedes it. */
     private final Set<String> replaced = new HashSet<>();
 
     private final boolean isRedacted;
@@ -35,7 +35,7 @@ public final class Report {
         return isRedacted;
     }
 
-    /** Adds a finding, unless the very same one is there: groups of one stack share most of what is checked. */
+    /** Adds a finding unless it is a duplicate: the groups of one stack share most of their settings. */
     public void add(Finding finding) {
         replace(finding.rule(), finding.object());
         if (findings.size() < FEW ? findings.contains(finding) : !isNew(finding)) {
@@ -51,14 +51,14 @@ public final class Report {
         return known.add(finding);
     }
 
-    /** Silences the general rules of which this one says more, also where the user has allowed this one. */
+    /** Suppresses the general rules that this rule supersedes, even if the user has silenced this rule. */
     public void replace(Rule rule, String object) {
         for (String id : rule.replaced()) {
             replaced.add(id + " of " + object);
         }
     }
 
-    /** Whether the rule has a finding already, at the user's own line for instance. */
+    /** Whether the rule already has a finding, for example at a line of the user's code. */
     public boolean has(Rule rule) {
         for (Finding finding : findings) {
             if (finding.id().equals(rule.id())) {
@@ -68,7 +68,7 @@ public final class Report {
         return false;
     }
 
-    /** Everything that was found, in the order in which it was found, without what another rule says better. */
+    /** Returns the findings in the order of their detection, without the superseded ones. */
     public List<Finding> findings() {
         if (replaced.isEmpty()) {
             return List.copyOf(findings);

@@ -6,15 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Something that manifests are checked for.
+ * One kind of mistake or risk that is checked for.
  *
  * @param id stable, so that it can be silenced by name
- * @param why what happens to those who ignore it
+ * @param why the consequence of ignoring a finding
  * @param source where the rule comes from
- * @param canBeSilenced false where nothing sensible could be written in spite of it
- * @param fixInJava what to say instead in Java, where the manifest was made by a stack; empty where the finding's own fix
- *     is the best there is
- * @param replaced ids of general rules that say less about the same object, and are silent then
+ * @param canBeSilenced false if no usable manifest can be generated while the rule is violated
+ * @param fixInJava the fix to show instead if a stack generated the manifest; empty to always show the finding's own fix
+ * @param replaced ids of general rules that this rule supersedes for the same object
  */
 public record Rule(
         String id,
@@ -24,7 +23,7 @@ public record Rule(
         boolean canBeSilenced,
         String fixInJava,
         List<String> replaced) {
-    /** Ids of rules that are gone. Reasons that users once gave still name them. */
+    /** Ids of removed rules. Users' annotations and {@code .allow} calls may still name them. */
     public static final List<String> RETIRED = List.of("kafka-scram-job-immutable", "sts-selector-misses-template");
 
     public static Rule error(String id, String why, String source) {
@@ -39,29 +38,29 @@ public record Rule(
         return new Rule(id, Severity.INFO, why, source, true, "", List.of());
     }
 
-    /** A rule about a value that nothing can be computed from; nobody can allow it. */
+    /** Creates an error that cannot be silenced, because nothing can be generated from the value. */
     public static Rule fatal(String id, String why, String source) {
         return new Rule(id, Severity.ERROR, why, source, false, "", List.of());
     }
 
-    /** The same rule with what mends it in a stack, where changing the manifest would be lost with the next one. */
+    /** Returns a copy with the fix for generated manifests, where an edit of the YAML would be overwritten. */
     public Rule fixInJava(String fix) {
         return new Rule(id, severity, why, source, canBeSilenced, fix, replaced);
     }
 
-    /** The same rule where it weighs more or less than usual. */
+    /** Returns a copy with another severity. */
     public Rule as(Severity other) {
         return other == severity ? this : new Rule(id, other, why, source, canBeSilenced, fixInJava, replaced);
     }
 
-    /** The same rule, which says more than the general rules with these ids. */
+    /** Returns a copy that supersedes the general rules with these ids. */
     public Rule replacing(String... ids) {
         return new Rule(id, severity, why, source, canBeSilenced, fixInJava, List.of(ids));
     }
 
     /**
-     * The rules that classes declare as constants, in their order. Reflection is slow at first, so nothing asks for them
-     * on the way that writes a stack.
+     * Returns the rules that the classes declare as constants, in declaration order. Reflection is slow in a cold JVM, so
+     * generating a stack does not call this method.
      */
     public static List<Rule> in(Class<?>... types) {
         List<Rule> rules = new ArrayList<>();

@@ -2,13 +2,13 @@ package dev.statefulstack.check;
 
 import java.util.Locale;
 
-/** How bad a finding is. */
+/** The severity of a finding. */
 public enum Severity {
-    /** The API server refuses it, or the system cannot work with it. Nothing is written. */
+    /** The API server rejects the object, or the system cannot work. No manifests are generated. */
     ERROR,
-    /** It works until something goes wrong. */
+    /** The system works, but is at risk during a failure or a change. */
     WARNING,
-    /** Worth knowing. */
+    /** Informational: never fails a run. */
     INFO;
 
     @Override

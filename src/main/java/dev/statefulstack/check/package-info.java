@@ -1,4 +1,4 @@
-/** The words of every finding: what is wrong, how bad it is, and by which rule. */
+/** Findings, their severities, and the rules that they belong to. */
 @NullMarked
 package dev.statefulstack.check;
 

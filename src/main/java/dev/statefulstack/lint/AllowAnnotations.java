@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The annotations that silence rules, themselves. */
+/** Validates the annotations that silence rules. */
 final class AllowAnnotations {
     private static final Rule UNKNOWN = Rule.warning(
             "allow-unknown-rule", "the id does not match any rule, so nothing is silenced", "statefulstack");
@@ -19,14 +19,14 @@ final class AllowAnnotations {
             "statefulstack");
     private static final Rule IMPOSSIBLE = Rule.warning(
             "allow-impossible",
-            "this rule cannot be silenced, because no useful manifest can be written in spite of it",
+            "this rule cannot be silenced, because a manifest that violates it is unusable",
             "statefulstack");
     private static final Rule WITHOUT_REASON = Rule.warning(
-            "allow-without-reason", "the next reader must know why the rule does not apply here", "statefulstack");
+            "allow-without-reason", "reviewers need to know why the rule does not apply here", "statefulstack");
 
     private AllowAnnotations() {}
 
-    /** Asks for all rules only where an annotation names one. */
+    /** Loads the rules only if an annotation names one. */
     static void check(List<Document> documents, Supplier<Map<String, Rule>> known) {
         for (Document document : documents) {
             if (Nodes.find(document.root(), "metadata", "annotations") instanceof MapNode annotations) {
@@ -44,11 +44,11 @@ final class AllowAnnotations {
         Rule rule = known.get(id);
         String path = "metadata.annotations " + entry.key().text();
         if (rule == null && document.isGenerated()) {
-            // The stack has looked at the id: it also knows the rules about options and whole environments.
+            // The stack has validated the id, also against the rules for options and environments.
             return;
         }
         if (rule == null && Rule.RETIRED.contains(id)) {
-            document.report(RETIRED, entry.key(), path, "the rule '" + id + "' is gone", "remove the annotation");
+            document.report(RETIRED, entry.key(), path, "the rule '" + id + "' was removed", "remove the annotation");
         } else if (rule == null) {
             String near = Nearest.to(id, known.keySet());
             document.report(
@@ -56,10 +56,10 @@ final class AllowAnnotations {
                     entry.key(),
                     path,
                     "there is no rule '" + id + "'",
-                    near.isEmpty() ? "use an id that a finding shows" : "did you mean " + near + "?");
+                    near.isEmpty() ? "use an id that 'statefulstack explain' lists" : "did you mean " + near + "?");
         } else if (!rule.canBeSilenced()) {
             document.report(
-                    IMPOSSIBLE, entry.key(), path, "'" + id + "' cannot be silenced", "fix what the rule" + " reports");
+                    IMPOSSIBLE, entry.key(), path, "'" + id + "' cannot be silenced", "fix what the rule reports");
         }
         if (Nodes.text(entry.value()).isBlank()) {
             document.report(

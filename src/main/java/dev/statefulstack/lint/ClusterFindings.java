@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What was found in each cluster. Files that several of them share are looked at in each, and told of once. */
+/** The findings of each Kubernetes cluster. A shared file is checked in each cluster, and its findings are reported once. */
 final class ClusterFindings {
-    /** What all clusters have may be needed by some of them only. */
+    /** A shared object may be used in only some clusters, so these rules count only if they apply in all of them. */
     private static final List<String> NEEDED_BY_SOME = List.of("service-selects-nothing", "pdb-matches-nothing");
 
     private record Place(String id, Position position, String path) {}

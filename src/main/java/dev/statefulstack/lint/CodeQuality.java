@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Findings as GitLab's Code Quality report, the one that all its editions show in a merge request. */
+/** Formats findings as a GitLab Code Quality report, which all GitLab editions show in a merge request. */
 final class CodeQuality {
     private CodeQuality() {}
 
@@ -17,8 +17,7 @@ final class CodeQuality {
         Map<String, Integer> seen = new HashMap<>();
         for (Finding finding : findings) {
             String file = finding.position().file();
-            // GitLab compares fingerprints with the target branch. A finding that moves or is reworded is not a new
-            // one.
+            // GitLab compares fingerprints with the target branch. A moved or reworded finding must not count as new.
             String place = String.join(" ", finding.id(), file, finding.path());
             issues.add(Json.object(
                     "check_name", finding.id(),

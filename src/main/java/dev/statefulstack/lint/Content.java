@@ -22,17 +22,17 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What stands in the files of one run. */
+/** The parsed input files of one lint run. */
 final class Content {
-    /** What is a manifest at all. */
+    /** A YAML document with a kind and an apiVersion. */
     record Manifest(MapNode root, String template, Source source) {}
 
     private final String namespace;
 
-    /** What is wrong inside of manifests, by their files. */
+    /** YAML problems in documents that were parsed anyway, by file. */
     private final Map<String, List<Problem>> problems = new HashMap<>();
 
-    /** What is wrong beside them, until somebody is told. */
+    /** YAML problems that belong to no manifest and are not reported yet. */
     private final List<Problem> untold = new ArrayList<>();
 
     private final List<Manifest> manifests = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Content {
 
     private record Problem(YamlProblem problem, Source source) {}
 
-    /** @param namespace of manifests that name none; empty where the others tell */
+    /** @param namespace for manifests without one; empty to infer it from the others */
     Content(List<Source> sources, String namespace) {
         this.namespace = namespace;
         Map<String, MapNode> roots = new HashMap<>();
@@ -78,7 +78,7 @@ final class Content {
         }
     }
 
-    /** Kustomize's patches look like manifests; they name neither the pods' labels nor what selects them. */
+    /** Kustomize patches look like manifests, but have neither a selector nor pod labels. */
     private static boolean isPatch(String kind, MapNode root) {
         boolean ofPods = kind.equals("StatefulSet") || kind.equals("Deployment") || kind.equals("DaemonSet");
         return ofPods
@@ -87,12 +87,12 @@ final class Content {
                 && Nodes.find(root, "spec", "template", "metadata", "labels") == null;
     }
 
-    /** The folders that kustomizations name and nobody has read. */
+    /** Returns the directories that kustomizations refer to and that were not read. */
     List<String> missing() {
         return kustomizations.missing();
     }
 
-    /** What is applied together. */
+    /** Groups the manifests by the Kubernetes cluster that they are applied to. */
     List<Clusters.Cluster<Manifest>> clusters() {
         return new Clusters<Manifest>(manifest -> manifest.source().name(), Manifest::root)
                 .add(manifests, kustomizations)
@@ -100,8 +100,8 @@ final class Content {
     }
 
     /**
-     * The documents of a cluster, and in the report what is wrong with their files as YAML. What could not be read is told
-     * with the first cluster.
+     * Returns the documents of a cluster, and reports the YAML problems of their files. Unparsable input is reported with
+     * the first cluster.
      */
     List<Document> documents(Clusters.Cluster<Manifest> cluster, Report report) {
         List<Manifest> own = cluster.versions().get(0);
@@ -127,7 +127,7 @@ final class Content {
         return documents;
     }
 
-    /** Charts often say the namespace in some templates only. */
+    /** Charts often set the namespace in only some templates. */
     private static String onlyNamespace(List<Manifest> manifests) {
         TreeSet<String> namespaces = new TreeSet<>();
         for (Manifest manifest : manifests) {

@@ -30,19 +30,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for mistakes around StatefulSets and headless Services in anybody's YAML. All files of one run are seen
- * together: a Service in one, its StatefulSet in another.
+ * Checks any YAML for mistakes in StatefulSets, headless Services and related objects. All files of one run are checked
+ * together, so a Service and its StatefulSet can be in different files.
  *
  * <pre>
  * {@code LintResult result = StatefulStack.lint("manifests/", "charts/rendered.yaml").run();
  * System.out.print(result.text(false));
  * }</pre>
  *
- * <p>Every call returns a changed copy. Nothing is read before {@link #run}.
+ * <p>Instances are immutable: each method returns a modified copy. No file is read before {@link #run}.
  */
 @CheckReturnValue
 public final class Lint {
-    /** Where standard input stands in findings. */
+    /** The file name that findings show for standard input. */
     public static final String STANDARD_INPUT = "<stdin>";
 
     private static final Comparator<Finding> ORDER = Comparator.comparing(
@@ -53,7 +53,7 @@ public final class Lint {
             .thenComparing(Finding::id)
             .thenComparing(Finding::what);
 
-    /** Rules about something that is not there: it may well stand in what could not be read. */
+    /** Rules about a missing object, which may be in a file that could not be parsed. */
     private static final List<String> ABOUT_ABSENCE =
             List.of("sts-service-missing", "service-selects-nothing", "pdb-matches-nothing", "pdb-missing");
 
@@ -82,29 +82,29 @@ public final class Lint {
         this.baseline = baseline;
     }
 
-    /** Looks at files, at folders with all that ends in .yaml, .yml or .json, and at patterns such as {@code a/*.yaml}. */
+    /** Checks files, glob patterns such as {@code a/*.yaml}, and the .yaml, .yml and .json files in directories. */
     public static Lint of(String... paths) {
         return of(List.of(paths));
     }
 
-    /** The same for a list. */
+    /** Like {@link #of(String...)}, for a list of paths. */
     public static Lint of(List<String> paths) {
         return new Lint(List.copyOf(paths), new LinkedHashMap<>(), null, List.of(), "", null, null);
     }
 
-    /** Adds a text. Its name is what positions show. */
+    /** Adds YAML from a string. Findings show {@code name} as its file name. */
     public Lint text(String name, String text) {
         Map<String, String> more = new LinkedHashMap<>(texts);
         more.put(name, text);
         return new Lint(paths, more, input, products, namespace, version, baseline);
     }
 
-    /** Adds what the stream gives; it is read once, by {@link #run}. */
+    /** Adds YAML from a stream, which {@link #run} reads once. */
     public Lint input(InputStream in) {
         return new Lint(paths, texts, in, products, namespace, version, baseline);
     }
 
-    /** Adds rules of products, which recognise what they are about. */
+    /** Adds system-specific checks. Each detects its own system in the manifests. */
     public Lint with(List<Check> more) {
         List<Check> all = new ArrayList<>(products);
         all.addAll(more);
@@ -112,31 +112,31 @@ public final class Lint {
     }
 
     /**
-     * Says where manifests without a namespace will be. Default: the namespace of the others, where all of them name the
-     * same one; else none is assumed, and nothing is said about it.
+     * Sets the namespace of manifests that have none. Default: the namespace of the other manifests if they all have the
+     * same one; otherwise their namespace is unknown and is not checked.
      */
     public Lint namespace(String name) {
         return new Lint(paths, texts, input, products, name, version, baseline);
     }
 
     /**
-     * Says the oldest Kubernetes that the manifests are for. Default: rules that depend on it are silent.
+     * Sets the oldest Kubernetes version that the manifests must work on. Default: version-specific rules are skipped.
      *
      * @param text such as {@code 1.28}
-     * @throws IllegalArgumentException if it is no version
+     * @throws IllegalArgumentException if it is not a version
      */
     public Lint kubernetesVersion(String text) {
         KubernetesVersion parsed = KubernetesVersion.parse(text);
         if (parsed == null) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a valid Kubernetes version: write one such as 1.28");
+                    "'" + text + "' is not a valid Kubernetes version: use major.minor, such as 1.28");
         }
         return new Lint(paths, texts, input, products, namespace, parsed, baseline);
     }
 
     /**
-     * Leaves out the findings that a file lists, one on each line with a reason. {@link LintResult#baseline} writes such a
-     * file. Default: none are left out.
+     * Silences the findings in a baseline file, which has one finding and its reason per line. {@link LintResult#baseline}
+     * generates such a file. Default: no baseline.
      *
      * @param file need not exist yet
      */
@@ -144,7 +144,7 @@ public final class Lint {
         return new Lint(paths, texts, input, products, namespace, version, file);
     }
 
-    /** All rules in the order of their ids; the first one of an id stands for it. */
+    /** Returns the lint rules, sorted by id. Of several variants of one id, only the first is included. */
     public List<Rule> rules() {
         return List.copyOf(byId().values());
     }
@@ -163,7 +163,7 @@ public final class Lint {
         return rules;
     }
 
-    /** Reads and looks. Throws for nothing that stands in a file or on a disk. */
+    /** Runs the checks. Invalid or unreadable input is reported in the result, and never throws. */
     public LintResult run() {
         Sources sources = new Sources();
         for (String path : paths) {
@@ -201,12 +201,12 @@ public final class Lint {
         List<String> failures = new ArrayList<>(sources.failures());
         failures.addAll(known.failures());
         if (all.documents().isEmpty() && findings.isEmpty() && failures.isEmpty()) {
-            failures.add((paths.isEmpty() ? STANDARD_INPUT : String.join(", ", paths)) + ": there is no manifest");
+            failures.add((paths.isEmpty() ? STANDARD_INPUT : String.join(", ", paths)) + ": no manifests found");
         }
         return new LintResult(SameCause.merge(findings), known, failures, all, sources.sources(), redactor);
     }
 
-    /** Whether there are manifests that nobody could look at. */
+    /** Whether some manifests could not be parsed. */
     private static boolean isIncomplete(List<Finding> findings) {
         for (Finding finding : findings) {
             if (YamlRules.LEAVE_OUT.contains(finding.id())) {
@@ -216,7 +216,7 @@ public final class Lint {
         return false;
     }
 
-    /** With the bases that kustomizations name elsewhere, and what these name. */
+    /** Reads the sources, and recursively the bases that their kustomizations refer to. */
     private Content content(Sources sources) {
         Set<String> asked = new HashSet<>();
         while (true) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.lint;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
@@ -17,14 +18,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What was found, and the forms in which it can be told. */
+/** The findings of a lint run, and their output formats. */
 public final class LintResult {
     private static final String BOLD = "1";
     private static final String RED = "1;31";
     private static final String YELLOW = "1;33";
     private static final String BLUE = "1;34";
 
-    /** Longer lines are cut around the place. */
+    /** Longer lines are truncated around the finding's column. */
     private static final int LINE = 160;
 
     private final List<Finding> findings;
@@ -60,36 +61,36 @@ public final class LintResult {
         }
     }
 
-    /** In the order of files and lines. */
+    /** Returns the findings, sorted by file and line. */
     public List<Finding> findings() {
         return findings;
     }
 
-    /** What could not be read, each with the reason. */
+    /** Returns the inputs that could not be read, each with the reason. */
     public List<String> failures() {
         return failures;
     }
 
     /**
-     * The text of a file for {@link Lint#baseline} that leaves out all warnings and errors of this run. Reasons that the
-     * present file has are kept.
+     * Returns the content of a {@linkplain Lint#baseline baseline file} that silences all warnings and errors of this run.
+     * Reasons in the current file are kept.
      */
     public String baseline() {
         return baseline;
     }
 
-    /** What was looked at. */
+    /** Returns the manifests that were checked. */
     public List<Document> documents() {
         return List.copyOf(manifests);
     }
 
-    /** The number of manifests that were looked at; items of lists count one by one. */
+    /** Returns the number of checked manifests. Each item of a List counts as one. */
     public int manifests() {
         return manifests.size();
     }
 
     /**
-     * 0 for good, 1 where there is a finding at {@code failOn} or over, 2 where something could not be read.
+     * Returns 2 if an input could not be read, 1 if a finding is at least as severe as {@code failOn}, and 0 otherwise.
      *
      * @param failOn {@code error} or {@code warning}; a finding of severity info never counts
      */
@@ -116,7 +117,7 @@ public final class LintResult {
         return out.toString();
     }
 
-    /** As compilers write it, each finding with its line; those of severity info are only counted. */
+    /** Formats the findings like compiler diagnostics, each with its source line. Infos are only counted. */
     public String text(boolean colour) {
         Map<String, RedactedSource> lines = new HashMap<>();
         StringBuilder out = new StringBuilder();
@@ -148,15 +149,15 @@ public final class LintResult {
     }
 
     /**
-     * The folders of the clusters that the files are for, where one object stands in several folders; else none.
+     * Returns one directory per Kubernetes cluster if the same object is defined in several directories; otherwise none.
      */
     public List<String> clusters() {
         return clusters.size() == 1 ? List.of() : List.copyOf(clusters.keySet());
     }
 
     /**
-     * A picture of the manifests for Mermaid: Services, sets and pods, who calls whom, and who may. Each cluster has a part
-     * of its own.
+     * Returns a Mermaid diagram of the manifests: Services, workloads, their connections, and what NetworkPolicies allow.
+     * Each Kubernetes cluster has its own subgraph.
      */
     public String diagram() {
         return Diagram.of(clusters);
@@ -165,7 +166,7 @@ public final class LintResult {
     /** {@code 2 errors, 1 warning, 0 infos in 12 manifests}. */
     public String summary() {
         return count(Severity.ERROR) + ", " + count(Severity.WARNING) + ", " + count(Severity.INFO) + " in "
-                + manifests() + (manifests() == 1 ? " manifest" : " manifests")
+                + Counts.of(manifests(), "manifest")
                 + known;
     }
 
@@ -174,7 +175,7 @@ public final class LintResult {
         for (Finding finding : findings) {
             number += finding.severity() == severity ? 1 : 0;
         }
-        return number + " " + severity + (number == 1 ? "" : "s");
+        return Counts.of(number, severity.toString());
     }
 
     private static void head(Finding finding, boolean colour, StringBuilder out) {
@@ -226,7 +227,7 @@ public final class LintResult {
         return colour ? "\u001B[" + shade + "m" + text + "\u001B[0m" : text;
     }
 
-    /** Findings and what could not be read as JSON. */
+    /** Returns the findings and the unreadable inputs as JSON. */
     public String json() {
         List<Object> list = new ArrayList<>();
         for (Finding finding : findings) {

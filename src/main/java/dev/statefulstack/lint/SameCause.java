@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One cause gives one finding: what a rule says of several names in one value, for the same reason, becomes a single
- * finding that lists them.
+ * Merges findings of one rule and field that have the same cause, and lists their subjects. A message of the form
+ * {@code subject: cause}, as {@code MemberAddress} makes it, is merged by its cause; any other message by its position.
  */
 final class SameCause {
-    /** So many are named; the others are counted. */
+    /** The maximum number of listed subjects; the others are counted. */
     private static final int LISTED = 5;
 
     private static final String REASON = ": ";
 
     /**
-     * What makes findings one.
+     * The key by which findings are merged.
      *
-     * @param reason behind the name that the finding is about
-     * @param position where there is no such name
+     * @param reason the part of the message after the subject
+     * @param position only for a message without a subject
      */
     private record Cause(String id, String file, String path, String reason, Position position) {
         static Cause of(Finding finding) {
@@ -37,7 +37,7 @@ final class SameCause {
 
     private SameCause() {}
 
-    /** The findings in their order, each at the place of the first one of its cause. */
+    /** Keeps the order. A merged finding has the position of its first part. */
     static List<Finding> merge(List<Finding> findings) {
         Map<Cause, List<Finding>> causes = new LinkedHashMap<>();
         for (Finding finding : findings) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Findings as SARIF 2.1.0 (OASIS), which code hosts show beside the lines. */
+/** Formats findings as SARIF 2.1.0 (OASIS), which code hosts show as inline annotations. */
 final class Sarif {
     private static final String SCHEMA = "https://json.schemastore.org/sarif-2.1.0.json";
 

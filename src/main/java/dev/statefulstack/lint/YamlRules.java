@@ -12,37 +12,37 @@ import dev.statefulstack.yaml.YamlProblem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a file as YAML, whatever it says. */
+/** Rules for YAML syntax and structure. */
 final class YamlRules {
     private static final Rule SYNTAX =
-            Rule.fatal("yaml-syntax", "kubectl refuses the whole file", "sigs.k8s.io/yaml goyaml.v2");
+            Rule.fatal("yaml-syntax", "kubectl rejects the whole file", "sigs.k8s.io/yaml goyaml.v2");
     private static final Rule ENCODING = Rule.fatal(
             "yaml-syntax",
-            "kubectl refuses the whole file, or puts a mark in place of each letter that it cannot read",
+            "kubectl rejects the whole file, or replaces each character that it cannot decode",
             "sigs.k8s.io/yaml goyaml.v2/readerc.go");
     private static final Rule LOOSE_JSON = Rule.error(
             "json-syntax",
-            "kubectl before 1.33 refuses the whole file: it takes what begins with { for JSON",
+            "kubectl before 1.33 rejects the whole file: it parses a file that starts with { as JSON",
             "apimachinery 0.32 pkg/util/yaml/decoder.go YAMLOrJSONDecoder");
     private static final Rule LIMIT = Rule.fatal(
             "yaml-limit",
-            "the file is larger than Kubernetes accepts, or made to exhaust the reader; the rest was not checked",
+            "the file is larger than Kubernetes accepts, or exceeds the parser's limits; the rest of it was not checked",
             "Kubernetes API server: 3 MiB for a request");
     private static final Rule DUPLICATE = KeyRules.DUPLICATE;
     private static final Rule SEPARATOR = Rule.fatal(
             "yaml-bad-separator",
-            "kubectl refuses the whole file, or leaves objects out without a word",
+            "kubectl rejects the whole file, or silently skips objects",
             "apimachinery pkg/util/yaml/decoder.go YAMLReader");
     private static final Rule TEMPLATE = Rule.fatal(
             "yaml-template",
-            "the result of the template is not known, so the file was not checked",
+            "the template is not rendered, so the file was not checked",
             "Helm documentation: helm template");
     private static final Rule NO_MANIFEST = Rule.fatal(
             "yaml-no-manifest",
-            "kubectl refuses the document: a manifest is a map",
+            "kubectl rejects the document: a manifest must be a map",
             "Kubernetes documentation: Objects");
 
-    /** The ids of those that leave something out. */
+    /** Rules whose finding means that a part of the file was not checked. */
     static final List<String> LEAVE_OUT = List.of(SYNTAX.id(), LIMIT.id(), TEMPLATE.id());
 
     private YamlRules() {}
@@ -50,7 +50,7 @@ final class YamlRules {
     /**
      * Adds the finding.
      *
-     * @param document the manifest in which it is, or null where it is in none
+     * @param document the manifest that contains the problem; null if there is none
      */
     static void report(YamlProblem problem, Source source, @Nullable Document document, Report report) {
         Rule rule = rule(problem.kind(), source);
@@ -62,7 +62,7 @@ final class YamlRules {
         }
     }
 
-    /** In a folder not everything is a manifest; a file that was named is meant to be one. */
+    /** A directory may contain other files, but a file that the user names must be a manifest. */
     private static Rule rule(YamlProblem.Kind kind, Source source) {
         Rule noManifest = NO_MANIFEST.as(Severity.INFO);
         return switch (kind) {

@@ -1,4 +1,4 @@
-/** The front of the checks for anybody's YAML: what is read, what is told, and how. */
+/** The {@code lint} command: reads any YAML, runs the checks, and formats the findings. */
 @NullMarked
 package dev.statefulstack.lint;
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A number of pods, or a percentage of them. */
 public record Amount(int value, boolean percent) {
-    /** What is written, or null for what is neither. */
+    /** Parses the value, or returns null if it is neither an integer nor a percentage. */
     public static @Nullable Amount of(@Nullable Node node) {
         String text = Nodes.text(node);
         boolean percent = text.endsWith("%");
@@ -14,12 +14,12 @@ public record Amount(int value, boolean percent) {
         return Names.isDecimal(number, 9) ? new Amount(Integer.parseInt(number), percent) : null;
     }
 
-    /** Percentages rounded up, as budgets round. */
+    /** Resolves a percentage by rounding up, as PodDisruptionBudgets do. */
     public int up(int of) {
         return percent ? (int) Math.min(Integer.MAX_VALUE, ((long) of * value + 99) / 100) : value;
     }
 
-    /** Percentages rounded down and at least one, as rollouts of StatefulSets round. */
+    /** Resolves a percentage by rounding down to at least one, as StatefulSet rollouts do. */
     public int down(int of) {
         return percent ? (int) Math.max(1, (long) of * value / 100) : value;
     }

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a chart's release goes on beside the stack that takes over its StatefulSets, such as a CronJob that makes backups,
- * with all that it needs.
+ * The objects of a Helm release that remain after a stack adopts its StatefulSets, such as a backup CronJob and its
+ * dependencies.
  */
 public final class BesideStack {
-    /** Stacks have their own of these, and those of the release were for the old pods. Its Jobs prepared them. */
+    /** Kinds that the stack replaces. The release's objects of these kinds, including its Jobs, served the old pods. */
     private static final List<String> REPLACED = List.of(
             "StatefulSet",
             "Job",
@@ -38,7 +38,7 @@ public final class BesideStack {
         return !REPLACED.contains(object.kind()) || userOf(object) != null;
     }
 
-    /** What goes on and needs the object; null where nothing does. */
+    /** Returns a remaining object that depends on this one, or null. */
     public @Nullable Document userOf(Document object) {
         for (Document document : going) {
             if (document.namespace().equals(object.namespace())

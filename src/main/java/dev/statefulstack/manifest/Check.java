@@ -3,18 +3,18 @@ package dev.statefulstack.manifest;
 import dev.statefulstack.check.Rule;
 import java.util.List;
 
-/** Looks at manifests for one kind of mistake. Those of systems look at their own servers. */
+/** Checks manifests for one class of mistakes. A system's checks apply only to its own servers. */
 public interface Check {
-    /** The rules that its findings name: those that its class declares, where it says nothing else. */
+    /** Returns the rules that it reports. Default: the constants of its class. */
     default List<Rule> rules() {
         return Rule.in(getClass());
     }
 
-    /** What the systems that it is about tell the rules for all servers. */
+    /** Returns the facts about its systems that the system-independent checks need. */
     default List<ServerFacts> facts() {
         return List.of();
     }
 
-    /** Looks at all manifests of one run together. */
+    /** Checks all manifests of one run together. */
     void check(Inventory all);
 }

@@ -14,25 +14,25 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which manifests of a repository meet in one cluster.
+ * Groups the manifests of a repository by the Kubernetes cluster that they are applied to.
  *
- * <p>Nothing in a file says it, but a cluster has an object only once. So where the same one stands in two folders, these
- * are parts of two clusters, and so is each folder beside them. What stands in folders above belongs to all. A
- * kustomization brings what it names into its own folder. The same object twice in one folder stays a mistake.
+ * <p>No file declares this, but an object exists only once in a cluster. So two folders that define the same object belong
+ * to different clusters, and so does each sibling folder. Files in parent folders apply to all clusters. A kustomization
+ * pulls its resources into its own folder. A duplicate within one folder remains a mistake.
  *
- * <p>Several versions of one repository have the same clusters: what tells them apart in one holds for all.
+ * <p>All revisions of a repository have the same clusters: a split in one revision applies to all.
  *
  * @param <T> a manifest
  */
 public final class Clusters<T> {
-    /** Folders beside those of the clusters that are for all of them, where none of their objects stands elsewhere too. */
+    /** Names of sibling folders that apply to all clusters, unless one of their objects is also defined elsewhere. */
     private static final List<String> FOR_ALL = List.of("all", "base", "common", "global", "shared");
 
     /**
-     * What one cluster gets.
+     * The manifests of one cluster.
      *
-     * @param folders where it stands; none where all is for one cluster
-     * @param versions the manifests of each version, in the order in which they came
+     * @param folders of the cluster; empty if there is only one cluster
+     * @param versions the manifests of each revision, in the order of {@link #add}
      */
     public record Cluster<T>(List<String> folders, List<List<T>> versions) {
         /** The folders in one line. */
@@ -41,10 +41,10 @@ public final class Clusters<T> {
         }
     }
 
-    /** All that is one version of the repository. */
+    /** One revision of the repository. */
     private record Version<T>(List<T> manifests, Map<String, List<Integer>> byFolder) {}
 
-    /** Folders that meet in one cluster. */
+    /** The folders of one cluster. */
     private record Group(Set<String> names, List<List<Folder>> parts) {}
 
     private final Function<T, String> file;
@@ -53,10 +53,10 @@ public final class Clusters<T> {
     private final Folder top = new Folder("");
 
     /**
-     * No manifests yet.
+     * Creates an instance without manifests.
      *
      * @param file the path of a manifest's file
-     * @param root what a manifest says
+     * @param root the content of a manifest
      */
     public Clusters(Function<T, String> file, Function<T, MapNode> root) {
         this.file = file;
@@ -82,11 +82,11 @@ public final class Clusters<T> {
         return this;
     }
 
-    /** What the API server knows it by; empty where that tells nothing about clusters. */
+    /** Returns the object's identity, or an empty string if a duplicate would not indicate two clusters. */
     private static String object(MapNode root) {
         String kind = Nodes.text(root, "kind");
         String name = Nodes.text(root, "metadata", "name");
-        // Each system often brings the namespace that it shares with others.
+        // Several systems often each define the Namespace that they share.
         if (name.isEmpty() || kind.equals("Namespace")) {
             return "";
         }
@@ -106,7 +106,7 @@ public final class Clusters<T> {
         return found;
     }
 
-    /** In the order of the tree, neighbours meet where any two meet. */
+    /** Marks the folders where the paths diverge. In tree order, comparing adjacent paths finds all such folders. */
     private void split(Collection<String> places) {
         if (places.size() < 2) {
             return;
@@ -161,17 +161,17 @@ public final class Clusters<T> {
         private final String path;
         private final Map<String, Folder> children = new TreeMap<>();
 
-        /** Whether the folders in it are for clusters of their own. */
+        /** Whether its subfolders belong to different clusters. */
         private boolean isSplit;
 
-        /** Whether something of it stands in a folder beside it too. */
+        /** Whether one of its objects is also defined in a sibling folder. */
         private boolean isTwice;
 
         Folder(String path) {
             this.path = path;
         }
 
-        /** The folder in this one that holds the path; null where that is this one itself. */
+        /** Returns the subfolder that contains the path, or null if the path is this folder. */
         private @Nullable Folder towards(String below) {
             if (below.length() <= path.length()) {
                 return null;
@@ -184,7 +184,7 @@ public final class Clusters<T> {
             return path.substring(path.lastIndexOf('/') + 1);
         }
 
-        /** By the names of the folders that tell them apart: eu is the same cluster for each system that has one. */
+        /** Groups by the distinguishing folder names: kafka/eu and redis/eu belong to the same cluster. */
         private Map<String, Group> groups() {
             List<Folder> forAll = new ArrayList<>(List.of(this));
             Map<String, Group> found = new TreeMap<>();

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One manifest with what checks ask of every manifest. */
+/** One manifest, with its identity and the means to report findings about it. */
 public final class Document {
-    /** Before the id of a rule, the annotation that silences it for the object; its value is the reason. */
+    /** The prefix of the annotation that silences a rule for the object. The rule id follows; the value is the reason. */
     public static final String ALLOW = "statefulstack.dev/allow.";
 
     private final MapNode root;
@@ -28,19 +28,19 @@ public final class Document {
     private @Nullable Redactor redactor;
 
     /**
-     * A manifest that says its namespace, or has none.
+     * Creates a document with the namespace in its metadata, if any.
      *
-     * @param origin where it comes from, for findings: the user's line or the chart's template that made it, or empty. Its
-     *     text is made when a finding needs it, since the JVM takes long to look a line up
+     * @param origin for findings: the user's line or the chart template that generated it, or empty. It is converted to a
+     *     string only for a finding, because looking up a line number is slow
      */
     public Document(MapNode root, Object origin) {
         this(root, origin, Nodes.text(root, "metadata", "namespace"));
     }
 
     /**
-     * A manifest in a namespace that it need not say itself.
+     * Creates a document with an explicit namespace.
      *
-     * @param namespace empty where nobody knows it
+     * @param namespace empty if unknown
      */
     public Document(MapNode root, Object origin, String namespace) {
         this.root = root;
@@ -60,12 +60,12 @@ public final class Document {
         this.report = report;
     }
 
-    /** The same manifest for a run of checks, whose findings are collected there. */
+    /** Returns a copy that adds its findings to the report. */
     public Document reportingTo(Report report) {
         return new Document(this, report);
     }
 
-    /** The same manifests for one run of checks. */
+    /** Returns copies that add their findings to the report. */
     public static List<Document> reportingTo(Report report, List<Document> documents) {
         List<Document> reporting = new ArrayList<>(documents.size());
         for (Document document : documents) {
@@ -78,7 +78,7 @@ public final class Document {
         return root;
     }
 
-    /** Knows the secrets of this manifest. */
+    /** Returns a redactor for the secrets of this manifest. */
     public Redactor redactor() {
         if (redactor == null) {
             redactor = Redactor.of(List.of(root));
@@ -86,7 +86,7 @@ public final class Document {
         return redactor;
     }
 
-    /** Knows the secrets of all these manifests: a message about one may quote a value of another. */
+    /** Returns a redactor for all these manifests: a message about one may quote a value of another. */
     public static Redactor redactor(List<Document> documents) {
         return Redactor.of(documents.stream().map(Document::root).toList());
     }
@@ -107,12 +107,12 @@ public final class Document {
         return namespace;
     }
 
-    /** Whether it was read from a file, and not built here. */
+    /** Whether it was read from a file, and not generated in this run. */
     public boolean isFromFile() {
         return root.position().line() > 0;
     }
 
-    /** Whether a stack made it, now or before it was read: what is wrong with it is then mended in Java. */
+    /** Whether a stack generated it, in this run or earlier. Its mistakes must then be fixed in Java. */
     public boolean isGenerated() {
         return Nodes.text(root, "metadata", "labels", Labels.MANAGED_BY).equals(Labels.MANAGER);
     }
@@ -126,8 +126,8 @@ public final class Document {
     /**
      * Adds a finding here, unless an annotation allows it.
      *
-     * @param path to the value, in the words of {@link Places}
-     * @param fix what to change in the manifest; where a stack made it, {@link Rule#fixInJava} takes its place
+     * @param path of the value, in the syntax of {@link Places}. Baselines match on it, so do not reword it
+     * @param fix what to change in the manifest; {@link Rule#fixInJava} replaces it for a generated manifest
      */
     public void report(Rule rule, String path, String what, String fix) {
         if (!isAllowed(rule)) {
@@ -138,7 +138,7 @@ public final class Document {
     /**
      * Adds a finding about a value, unless an annotation allows it.
      *
-     * @param path to the value, for those who have no file to look into
+     * @param path of the value, shown if there is no file position
      */
     public void report(Rule rule, Node value, String path, String what, String fix) {
         if (!isAllowed(rule)) {
@@ -147,9 +147,9 @@ public final class Document {
     }
 
     /**
-     * Adds a finding about a part of a text, unless an annotation allows it.
+     * Adds a finding about a part of a string, unless an annotation allows it.
      *
-     * @param index where the part begins in the text
+     * @param index where the part starts in the string
      */
     public void report(Rule rule, Node text, int index, String path, String what, String fix) {
         if (!isAllowed(rule)) {
@@ -159,14 +159,14 @@ public final class Document {
     }
 
     private void add(Rule rule, Position position, String path, String what, String fix) {
-        String mended = !rule.fixInJava().isEmpty() && isGenerated() ? rule.fixInJava() : fix;
+        String shownFix = !rule.fixInJava().isEmpty() && isGenerated() ? rule.fixInJava() : fix;
         boolean redacts = report().isRedacted();
         report().add(new Finding(
                 rule,
                 path.isEmpty() ? toString() : this + " " + (redacts ? redactor().message(path) : path),
                 position,
                 redacts ? redactor().message(what, position) : what,
-                redacts ? redactor().message(mended) : mended,
+                redacts ? redactor().message(shownFix) : shownFix,
                 origin()));
     }
 
@@ -179,12 +179,12 @@ public final class Document {
         return allowed;
     }
 
-    /** Whether the run has a finding of the rule already, at the user's own line for instance. */
+    /** Whether the rule already has a finding in this run, for example at a line of the user's code. */
     public boolean isReported(Rule rule) {
         return report().has(rule);
     }
 
     private Report report() {
-        return Objects.requireNonNull(report, "no run of checks");
+        return Objects.requireNonNull(report, "call reportingTo before running checks");
     }
 }

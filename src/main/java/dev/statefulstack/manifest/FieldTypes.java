@@ -20,31 +20,31 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Whether every field is one that the API has, and of the type that it has there. */
+/** Checks that every field exists in the API schema and has the right type. */
 public final class FieldTypes {
     static final Rule UNKNOWN = Rule.warning(
             "unknown-field",
-            "kubectl refuses the field, and other clients drop it silently",
+            "kubectl rejects the field, and other clients drop it silently",
             "Kubernetes API reference; kubectl apply --validate=strict");
-    static final Rule TYPE = Rule.error("wrong-type", "the API server refuses the object", "Kubernetes API reference");
+    static final Rule TYPE = Rule.error("wrong-type", "the API server rejects the object", "Kubernetes API reference");
     static final Rule AMBIGUOUS = Rule.error(
             "yaml-ambiguous-scalar",
-            "without quotes, Kubernetes does not read this as a text, and other YAML parsers may read another value",
+            "without quotes, Kubernetes does not read this as a string, and other YAML parsers may read another value",
             "sigs.k8s.io/yaml goyaml.v2/resolve.go");
 
-    /** What Flux and envsubst fill in, and what Helm and Ansible do. */
+    /** Placeholders of Flux, envsubst, Helm and Ansible. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^}]*}|\\$[A-Za-z_]\\w*|\\{\\{.*?}}");
 
     /** {@code ${replicas:=3}}. Source: fluxcd/kustomize-controller docs/spec kustomizations.md. */
     private static final Pattern DEFAULT = Pattern.compile("\\$\\{\\w+:?[-=]([^{}]*)}");
 
     /**
-     * A value that cannot stand in its field, or that others read differently.
+     * A value that is invalid in its field, or that YAML parsers read differently.
      *
-     * @param path to the value, in the words of {@link Places}
-     * @param name of the item or key that the value belongs to, such as a variable; empty where there is none
-     * @param wanted what belongs there, such as {@code a whole number}
-     * @param meant the value of the right type that its author must have meant; null where nobody can know
+     * @param path of the value, in the syntax of {@link Places}
+     * @param name of the enclosing item or key, such as a variable; empty if there is none
+     * @param wanted the expected type, such as {@code an integer}
+     * @param meant the evidently intended value of the right type; null if there is none
      */
     public record Misfit(
             Rule rule,
@@ -55,33 +55,33 @@ public final class FieldTypes {
             String fix,
             String wanted,
             @Nullable Node meant) {
-        /** Whether the API server refuses the whole object for it. */
+        /** Whether the API server rejects the whole object because of it. */
         public boolean isRefused() {
             return rule.severity() == Severity.ERROR;
         }
 
-        /** Whether something fills in the value before the manifest is applied. */
+        /** Whether the value is a placeholder that is substituted before the manifest is applied. */
         public boolean isVariable() {
             return value instanceof ScalarNode scalar && hasVariable(scalar.text());
         }
 
         /** {@code replicas}, or {@code value of GREETING}. */
         public String field() {
-            // Keys of users stand behind a blank, and may have dots.
+            // User-defined keys follow a space, and may contain dots.
             int key = path.indexOf(' ');
             String last = path.substring((key < 0 ? path.lastIndexOf('.') : key) + 1);
             return name.isEmpty() || last.endsWith(name) ? last : last + " of " + name;
         }
     }
 
-    /** Whether something fills in a part of the text before it is applied. */
+    /** Whether the string contains a placeholder that is substituted before the manifest is applied. */
     public static boolean hasVariable(String text) {
         return VARIABLE.matcher(text).find();
     }
 
     private final List<Misfit> found = new ArrayList<>();
 
-    /** Of the nearest item or key around the value that is looked at. */
+    /** The name of the innermost item or key around the current value. */
     private String around = "";
 
     private final Document document;
@@ -90,12 +90,11 @@ public final class FieldTypes {
         this.document = document;
     }
 
-    /** The rules by which documents are looked at. */
     public static List<Rule> rules() {
         return List.of(UNKNOWN, TYPE, AMBIGUOUS);
     }
 
-    /** Adds a finding for each misfit of documents that belong to a run of checks. */
+    /** Reports each mismatch to the report of its document. */
     public static void check(List<Document> documents) {
         for (Document document : documents) {
             for (Misfit misfit : in(document)) {
@@ -115,14 +114,14 @@ public final class FieldTypes {
         return types.found;
     }
 
-    /** The values for which the API server refuses the document. */
+    /** Returns the values for which the API server rejects the document. */
     public static List<Misfit> refused(Document document) {
         return in(document).stream().filter(Misfit::isRefused).toList();
     }
 
     /**
-     * The document with these values as their author must have meant them; those that nobody understands stay. Who reads
-     * values out of a tree takes one of another type for an absent one, and would go on with the server's default.
+     * Returns the document with these values converted to their intended types, where that is possible. Otherwise {@link
+     * Nodes} would treat them as absent, and checks would assume the server's default.
      */
     public static Document asMeant(Document document, List<Misfit> misfits) {
         if (misfits.isEmpty()) {
@@ -164,7 +163,7 @@ public final class FieldTypes {
                 String near = Nearest.to(name, new TreeSet<>(fields.keySet()));
                 String invisible = Lookalike.in(name);
                 String fix =
-                        near.isEmpty() ? "remove it, or move it to where it belongs" : "did you mean " + near + "?";
+                        near.isEmpty() ? "remove it, or move it to the right parent field" : "did you mean " + near + "?";
                 add(
                         UNKNOWN,
                         entry.key(),
@@ -264,7 +263,7 @@ public final class FieldTypes {
         }
     }
 
-    /** File modes are octal by habit, and {@code True} is the same to all readers. */
+    /** File modes are conventionally octal, and all parsers agree on {@code True}. */
     private static boolean isCommon(ScalarNode scalar, String path) {
         String spelling = scalar.spelling();
         boolean mode = path.endsWith("ode") && spelling.startsWith("0");
@@ -278,7 +277,7 @@ public final class FieldTypes {
                 value,
                 path,
                 described(value) + " was found, but " + wanted + " is expected here",
-                fix(value, wanted),
+                fix(value, shape),
                 wanted,
                 value instanceof ScalarNode scalar ? meant(scalar.text().strip(), scalar, shape) : null);
     }
@@ -294,7 +293,7 @@ public final class FieldTypes {
         }
     }
 
-    /** A number or a boolean in quotes, or what a variable is if nobody fills it in. */
+    /** Converts a quoted number or boolean, or the default value of a placeholder. */
     private static @Nullable Node meant(String text, ScalarNode scalar, Shape shape) {
         Matcher variable = DEFAULT.matcher(text);
         if (variable.matches()) {
@@ -309,7 +308,8 @@ public final class FieldTypes {
                 : null;
     }
 
-    private static String fix(Node value, String wanted) {
+    private static String fix(Node value, Shape shape) {
+        String wanted = name(shape);
         if (!(value instanceof ScalarNode scalar) || scalar.kind() != Kind.STRING) {
             return "write " + wanted;
         }
@@ -317,38 +317,37 @@ public final class FieldTypes {
         if (variable.find()) {
             boolean isTemplate = variable.group().startsWith("{{");
             return variable.group()
-                    + " is a variable that something fills in later: build the manifests first, and pass"
-                    + " the result. "
+                    + " is an unresolved placeholder: render the manifests first, and pass the result. "
                     + (isTemplate
                             ? "For a chart: helm template NAME CHART"
-                            : "With Flux: kustomize build FOLDER | flux envsubst; else: envsubst < FILE");
+                            : "With Flux: kustomize build FOLDER | flux envsubst; otherwise: envsubst < FILE");
         }
-        if (wanted.startsWith("a map")) {
-            return "write " + wanted;
-        }
-        return "write " + wanted
-                + (wanted.startsWith("a list") ? ", one item a line behind dashes" : ", without quotes");
+        return switch (shape) {
+            case OBJECT, MAP -> "write " + wanted;
+            case LIST -> "write " + wanted + ", with one '- item' per line";
+            default -> "write " + wanted + ", without quotes";
+        };
     }
 
     private static String name(Shape shape) {
         return switch (shape) {
             case OBJECT, MAP -> "a map";
             case LIST -> "a list";
-            case INTEGER -> "a whole number";
+            case INTEGER -> "an integer";
             case NUMBER -> "a number";
             case BOOLEAN -> "true or false";
-            case INTEGER_OR_TEXT -> "a whole number or a text";
-            case QUANTITY -> "an amount";
-            default -> "a text";
+            case INTEGER_OR_TEXT -> "an integer or a string";
+            case QUANTITY -> "a quantity";
+            default -> "a string";
         };
     }
 
     private static String described(Node value) {
         if (value instanceof ScalarNode scalar) {
             return switch (scalar.kind()) {
-                case STRING -> "the text '" + shortened(scalar.text()) + "'";
+                case STRING -> "the string '" + shortened(scalar.text()) + "'";
                 case BOOLEAN -> "the boolean " + scalar.text();
-                case NULL -> "nothing";
+                case NULL -> "null";
                 default -> "the number " + scalar.text();
             };
         }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Lists by key, as {@code computeIfAbsent} makes them, but without lambdas: a cold start pays for linking each. */
+/** Adds to a multimap like {@code computeIfAbsent}, but without a lambda, whose linking slows down a cold start. */
 public final class Groups {
     private Groups() {}
 

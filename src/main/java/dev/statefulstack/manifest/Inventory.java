@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** All manifests of one run, read once for all checks. Each part is made when it is first asked for. */
+/** All manifests of one run, indexed once for all checks. Each index is built on first use. */
 public final class Inventory {
     private final List<Document> documents = new ArrayList<>();
 
@@ -19,7 +19,7 @@ public final class Inventory {
 
     private final List<Document> customResources = new ArrayList<>();
 
-    /** Namespaces in which something stands that may make pods which nobody sees here. */
+    /** Namespaces with custom resources, whose operators may create pods that are not in the input. */
     private final Set<String> withCustomResources = new HashSet<>();
 
     private final @Nullable KubernetesVersion version;
@@ -39,16 +39,16 @@ public final class Inventory {
     /**
      * The documents of a run.
      *
-     * @param version the oldest Kubernetes that they are for; null where nobody says, and then no rule asks
+     * @param version the oldest target version of Kubernetes; null to skip version-specific rules
      */
     public Inventory(List<Document> documents, @Nullable KubernetesVersion version) {
         this(documents, version, List.of());
     }
 
     /**
-     * The same, where rules want to know more of some systems.
+     * The documents of a run, with facts about some systems.
      *
-     * @param systems with what they tell the rules for all servers
+     * @param systems whose {@link Check#facts} the system-independent checks use
      */
     public Inventory(List<Document> documents, @Nullable KubernetesVersion version, List<Check> systems) {
         this.version = version;
@@ -79,12 +79,12 @@ public final class Inventory {
         };
     }
 
-    /** Monitors and rules for the operator of Prometheus. They make no pods. */
+    /** Returns the monitors and rules for the Prometheus Operator. They create no pods. */
     public List<Document> forPrometheus() {
         return forPrometheus;
     }
 
-    /** Whether the API is one of Kubernetes' own; others may call anything a Service. */
+    /** Whether the API is built into Kubernetes. A custom API may have its own kind named Service. */
     public static boolean isBuiltIn(String apiVersion) {
         int slash = apiVersion.indexOf('/');
         return slash < 0
@@ -94,7 +94,7 @@ public final class Inventory {
                 };
     }
 
-    /** The resources of Kubernetes' own kinds. */
+    /** Returns the resources of built-in kinds. */
     public List<Document> documents() {
         return documents;
     }
@@ -104,7 +104,7 @@ public final class Inventory {
         return customResources;
     }
 
-    /** What a system's reader makes of the documents, read once for all that ask with the same one. */
+    /** Returns what a system's reader extracts from the documents. The result is cached per reader. */
     @SuppressWarnings("unchecked") // each reader's servers are filed under it
     public <T> List<T> servers(Function<List<Document>, List<T>> reader) {
         List<?> found = servers.get(reader);
@@ -120,12 +120,12 @@ public final class Inventory {
         return version;
     }
 
-    /** What is known of the systems that were named. */
+    /** Returns the facts of the systems that the constructor received. */
     public List<ServerFacts> facts() {
         return facts;
     }
 
-    /** What makes pods. */
+    /** Returns the objects that create pods. */
     public List<Workload> workloads() {
         return workloads;
     }
@@ -160,12 +160,12 @@ public final class Inventory {
         return servicesByName.get(namespace + "/" + name);
     }
 
-    /** The workloads with pods that the Service leads to. */
+    /** Returns the workloads whose pods the Service selects. */
     public List<Workload> servedBy(ServiceDocument service) {
         return pods().servedBy(service.document().namespace(), service.selector());
     }
 
-    /** The texts that tell the workload's pods about others: variables, commands and files. */
+    /** Returns the workload's variables, commands and files that may contain addresses. */
     public List<String> addressesIn(Workload workload) {
         List<String> texts = new ArrayList<>();
         for (MemberAddress.Use use : MemberAddresses.textsOf(workload, this)) {
@@ -174,14 +174,14 @@ public final class Inventory {
         return texts;
     }
 
-    /** The headless Service that a set takes its names from, or null. */
+    /** Returns the Service in the StatefulSet's serviceName, or null. */
     @Nullable
     public ServiceDocument governing(Workload set) {
         ServiceDocument found = set.serviceName().isEmpty() ? null : service(set.namespace(), set.serviceName());
         return found == null || isOneFile(found, set) ? found : nearest(found, set);
     }
 
-    /** Of several files with one object each may be a variant: then the one beside the set is meant. */
+    /** Several files may define variants of the Service. The one in the StatefulSet's file takes precedence. */
     private ServiceDocument nearest(ServiceDocument found, Workload set) {
         if (servicesByFile == null) {
             servicesByFile = new HashMap<>();
@@ -241,7 +241,7 @@ public final class Inventory {
         return configuration.get(kind + " " + (namespace.isEmpty() ? "" : namespace + "/") + name);
     }
 
-    /** Whether all that makes pods in the namespace may be here: there is something, and nothing that only others know. */
+    /** Whether the input probably has all pods of the namespace: it has workloads there, and no custom resources. */
     public boolean seesPodsOf(String namespace) {
         if (withCustomResources.contains(namespace)) {
             return false;
@@ -255,7 +255,7 @@ public final class Inventory {
         return withPods.contains(namespace);
     }
 
-    /** A budget with what it counts. */
+    /** A PodDisruptionBudget. */
     public record Budget(Document document) {
         public MapNode root() {
             return document.root();
@@ -265,7 +265,7 @@ public final class Inventory {
             return Nodes.strings(document.root(), "spec", "selector", "matchLabels");
         }
 
-        /** Whether the selector says more than equalities. */
+        /** Whether the selector has matchExpressions. */
         public boolean hasExpressions() {
             return !Nodes.items(document.root(), "spec", "selector", "matchExpressions")
                     .isEmpty();

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files {@code kustomization.yaml} of a folder: which manifests each of them applies, and which files only change
- * others. Source: kustomize's api/types/kustomization.go.
+ * The {@code kustomization.yaml} files of a folder tree: which manifests each applies, and which files are only
+ * patches. Source: kustomize's api/types/kustomization.go.
  */
 public final class Kustomizations {
     private static final List<String> NAMES = List.of("kustomization.yaml", "kustomization.yml");
@@ -27,15 +27,15 @@ public final class Kustomizations {
     private final Set<String> files;
     private final Map<String, MapNode> byFolder = new TreeMap<>();
 
-    /** The folders that apply a file, where a kustomization names it. */
+    /** For each file that a kustomization lists, the folders that apply it. */
     private final Map<String, Set<String>> homes = new HashMap<>();
 
     private final Set<String> patches = new TreeSet<>();
 
-    /** The folders that apply something else than their files. */
+    /** The folders whose kustomizations transform their resources. */
     private final Set<String> changing = new TreeSet<>();
 
-    /** @param files all documents by the paths of their files; other files are passed over */
+    /** @param files all documents by the paths of their files; other files are skipped */
     public Kustomizations(Map<String, MapNode> files) {
         this.files = files.keySet();
         files.forEach((file, root) -> {
@@ -53,7 +53,7 @@ public final class Kustomizations {
             patches(folder, root);
         });
         for (String folder : byFolder.keySet()) {
-            // One that others name is a part of them, and nothing that anybody applies.
+            // A kustomization that another one lists is a base, and is not applied by itself.
             if (!named.contains(folder)) {
                 apply(folder);
             }
@@ -66,7 +66,7 @@ public final class Kustomizations {
         return NAMES.contains(name);
     }
 
-    /** The fields that change objects on the way to the cluster, so that the files are not what is applied. */
+    /** Returns the fields that transform objects, so that the files differ from what is applied. */
     public static List<String> changes(MapNode root) {
         List<String> changes = new ArrayList<>();
         for (MapNode.Entry entry : root.entries()) {
@@ -79,7 +79,7 @@ public final class Kustomizations {
     }
 
     /**
-     * The folder that kustomize has to build, because it changes what stands in the file; null where there is none.
+     * Returns the folder that kustomize must build because it transforms the file, or null.
      *
      * @param cluster the folders of the cluster that it is applied to; none for the only one
      */
@@ -96,7 +96,7 @@ public final class Kustomizations {
         return null;
     }
 
-    /** The folders that are named and were not read: a base often stands beside the folder that somebody asks about. */
+    /** Returns the listed folders that were not read: a base is often a sibling of the folder that the user passes. */
     public List<String> missing() {
         Set<String> missing = new TreeSet<>();
         byFolder.forEach((folder, root) -> {
@@ -109,7 +109,7 @@ public final class Kustomizations {
         return List.copyOf(missing);
     }
 
-    /** What the kustomization in the file names and is not among the files: the first of it, or an empty text. */
+    /** Returns the kustomization's first remote resource or resource outside the input, or an empty string. */
     public String outside(String file) {
         String folder = folder(file);
         MapNode root = byFolder.get(folder);
@@ -126,13 +126,13 @@ public final class Kustomizations {
         return "";
     }
 
-    /** The folders by which the file is applied: mostly its own, or those of the kustomizations that name it. */
+    /** Returns the folders that apply the file: those of the kustomizations that list it, or else its own. */
     Collection<String> homes(String file) {
         Set<String> found = homes.get(clean(file));
         return found == null ? List.of(folder(file)) : found;
     }
 
-    /** Whether the file holds changes of objects, not objects. */
+    /** Whether the file contains patches, not objects. */
     public boolean isPatch(String file) {
         return !patches.isEmpty() && patches.contains(clean(file)) && !homes.containsKey(clean(file));
     }
@@ -176,7 +176,7 @@ public final class Kustomizations {
         List<String> renaming = new ArrayList<>(paths);
         renaming.removeIf(path -> !isRenaming(byFolder.get(path)));
         if (renaming.size() > 1) {
-            // The same objects several times, in a namespace for each: nobody can see them as one.
+            // The same objects may be rendered under several names or namespaces, so they must not be checked together.
             paths.removeAll(renaming);
         }
         return paths;
@@ -200,14 +200,14 @@ public final class Kustomizations {
         patches.addAll(paths);
     }
 
-    /** Addresses of other repositories and patches that stand there as text are no paths. */
+    /** Skips remote URLs and inline patches. */
     private static void add(String folder, String path, List<String> paths) {
         if (!path.isEmpty() && path.indexOf(':') < 0 && path.indexOf('\n') < 0) {
             paths.add(clean(folder.isEmpty() ? path : folder + "/" + path));
         }
     }
 
-    /** The folder of a file; empty for the one that everything is in. */
+    /** Returns the folder of a file, or an empty string for the root. */
     static String folder(String file) {
         String clean = clean(file);
         int slash = clean.lastIndexOf('/');

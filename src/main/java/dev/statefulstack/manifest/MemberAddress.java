@@ -5,23 +5,23 @@ import dev.statefulstack.tree.Node;
 import java.util.List;
 
 /**
- * A text that names a pod by what looks like its number: {@code kafka-0.kafka-headless.production.svc}.
+ * An address that refers to a pod by its ordinal: {@code kafka-0.kafka-headless.production.svc}.
  *
- * @param use the text in which it stands
- * @param index where it begins in that text
- * @param owner the set, or the Deployment, that it seems to be about
- * @param labels the parts between dots
- * @param domain the cluster's; empty where the name does not say it
- * @param ports what follows behind colons
- * @param address whether it is one beyond doubt: it has a port, or stands in a URL
+ * @param use the string that contains it
+ * @param index where it starts in that string
+ * @param owner the StatefulSet or Deployment that it seems to refer to
+ * @param labels its DNS labels
+ * @param domain the cluster domain; empty if the address has none
+ * @param ports the colon-separated parts after the host
+ * @param address whether it is certainly an address: it has a port, or is part of a URL
  */
 public record MemberAddress(
         Use use, int index, Workload owner, List<String> labels, String domain, List<String> ports, boolean address) {
     /**
-     * A text in a workload, or in what its pods read.
+     * A string in a workload, or in a ConfigMap that its pods read.
      *
-     * @param place in the words of {@link Places}, as far as the name of the variable
-     * @param variable the name of the variable; empty for other texts
+     * @param place the path up to the variable name, in the syntax of {@link Places}
+     * @param variable the name of the variable; empty for other strings
      */
     public record Use(Workload workload, Document document, Node value, String place, String variable) {
         public void report(Rule rule, int index, String what, String fix) {
@@ -42,7 +42,7 @@ public record MemberAddress(
         return Integer.parseInt(labels.get(0).substring(labels.get(0).lastIndexOf('-') + 1));
     }
 
-    /** Whether members of the set name each other, and not somebody else them. */
+    /** Whether the address is in the StatefulSet that it refers to, and not in a client. */
     public boolean isBetweenMembers() {
         return use.workload().document() == owner.document();
     }

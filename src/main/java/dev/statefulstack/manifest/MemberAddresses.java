@@ -19,9 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Everything in pods that names something in the cluster: variables, commands, probes, hooks, ConfigMaps. */
+/** Finds in-cluster addresses in variables, commands, probes, hooks and ConfigMaps. */
 public final class MemberAddresses {
-    /** What stands around addresses in lists, URLs, assignments and scripts. */
+    /** The delimiters of addresses in lists, URLs, assignments and scripts. */
     private static final String SEPARATORS = " \t\r\n,;=@\"'/\\()[]{}<>|&`";
 
     private static final boolean[] SEPARATES = new boolean[128];
@@ -32,7 +32,7 @@ public final class MemberAddresses {
         }
     }
 
-    /** As MinIO writes the names of several members. */
+    /** MinIO's range notation for several members. */
     private static final Pattern RANGE =
             Pattern.compile("([a-z0-9][a-z0-9-]*-)\\{([0-9]{1,4})\\.{2,3}([0-9]{1,4})}([a-z0-9.:-]*)");
 
@@ -45,7 +45,7 @@ public final class MemberAddresses {
 
     private final Inventory all;
 
-    /** StatefulSets, and Deployments where there is no set of the name; by name with and without namespace. */
+    /** StatefulSets, and Deployments if no StatefulSet has the name; keyed with and without namespace. */
     private final Map<String, Workload> owners = new HashMap<>();
 
     private final List<MemberAddress> members = new ArrayList<>();
@@ -53,11 +53,11 @@ public final class MemberAddresses {
     private final List<Token> tokens = new ArrayList<>();
 
     /**
-     * Any other name.
+     * A DNS name that is not a {@link MemberAddress}.
      *
-     * @param index where it begins in the text
-     * @param port what follows behind a colon; empty where that is no number
-     * @param listed whether it is among members: of an SRV record, or in a variable that lists them
+     * @param index where it starts in the string
+     * @param port the number after a colon; empty if there is none
+     * @param listed whether it is used for peer discovery: an SRV name, or in a variable that lists members
      */
     public record Token(Use use, int index, List<String> labels, String port, boolean listed) {
         public void report(Rule rule, String why, String fix) {
@@ -74,7 +74,7 @@ public final class MemberAddresses {
         this.all = all;
         for (Workload workload : all.workloads()) {
             if (workload.isStatefulSet()) {
-                // Where two namespaces hold sets of one name, an address can only be judged from within.
+                // If two namespaces have StatefulSets of one name, only the namespace tells which one is meant.
                 owners.putIfAbsent(workload.name(), workload);
                 owners.put(workload.namespace() + "/" + workload.name(), workload);
             }
@@ -94,17 +94,17 @@ public final class MemberAddresses {
         }
     }
 
-    /** What names a pod. */
+    /** Returns the addresses of pods. */
     public List<MemberAddress> members() {
         return members;
     }
 
-    /** Other names that matter: of SRV records, of Services, and all in variables that list members. */
+    /** Returns the other relevant names: SRV names, Service names, and all names in variables that list members. */
     public List<Token> others() {
         return tokens;
     }
 
-    /** What members of the set say about each other. */
+    /** Returns the addresses by which the StatefulSet's members refer to each other. */
     public List<MemberAddress> between(Workload set) {
         List<MemberAddress> found = between.get(set.document());
         return found == null ? List.of() : found;
@@ -122,7 +122,7 @@ public final class MemberAddresses {
         }
     }
 
-    /** What pods are told that may hold the address of something. */
+    /** Returns the strings in the pods' configuration that may contain an address. */
     static List<Use> textsOf(Workload workload, Inventory all) {
         List<Use> texts = new ArrayList<>();
         Document document = workload.document();
@@ -205,7 +205,7 @@ public final class MemberAddresses {
             while (end < text.length() && !isSeparator(text.charAt(end))) {
                 end++;
             }
-            // In a URL, a user and a password stand before an at sign.
+            // In a URL, the user and password precede an at sign.
             boolean user = end < text.length() && text.charAt(end) == '@' && text.startsWith("//", start - 2);
             if (end > start && !user) {
                 token(text.substring(start, end), start, text.startsWith("//", start - 2), use);
@@ -239,7 +239,7 @@ public final class MemberAddresses {
     }
 
     private void token(String text, int index, boolean inUrl, Use use) {
-        // What stands behind a variable is not known, and "::" begins an id.
+        // The part after a variable is unknown, and "::" starts an id.
         int end = Math.max(text.indexOf(".$"), text.indexOf("::"));
         String token = end > 0 ? text.substring(0, end) : text;
         int colon = token.indexOf(':');
@@ -281,7 +281,7 @@ public final class MemberAddresses {
         }
     }
 
-    /** What stands behind pod, Service, namespace and {@code svc}. */
+    /** Returns the part after pod, Service, namespace and {@code svc}. */
     private static String domain(String host) {
         int at = -1;
         for (int label = 0; label < 4; label++) {
@@ -307,11 +307,11 @@ public final class MemberAddresses {
         boolean full = labels.size() > 2;
         Workload named = full ? owners.get(labels.get(2) + "/" + name) : null;
         Workload near = named == null ? owners.get(from.namespace() + "/" + name) : named;
-        // From elsewhere a name without namespace means a set that nobody sees here.
+        // In another namespace, a name without a namespace refers to a StatefulSet that is not in the input.
         return near == null && full ? owners.get(name) : near;
     }
 
-    /** {@code my-app-1.jar}, {@code my-app-1.2.jar} and {@code my-app-1:}, which texts may well hold. */
+    /** Detects strings that only look like addresses: {@code my-app-1.jar}, {@code my-app-1.2.jar}, {@code my-app-1:}. */
     private boolean isFile(List<String> labels, boolean address, Workload owner) {
         if (labels.size() == 1) {
             return !address;
@@ -324,7 +324,7 @@ public final class MemberAddresses {
                         && all.service(owner.namespace(), service) == null);
     }
 
-    /** One Service for each pod may be called as the pod is. */
+    /** A per-pod Service may have the pod's name. */
     private boolean isService(List<String> labels, Workload from) {
         String namespace = labels.size() > 1 ? labels.get(1) : from.namespace();
         return all.service(namespace, labels.get(0)) != null || all.service(from.namespace(), labels.get(0)) != null;

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads values out of a tree of which nothing is known: what is absent or of another type reads as empty. */
+/** Reads values from an unvalidated tree. A value that is absent or has another type reads as empty. */
 public final class Nodes {
     private Nodes() {}
 
-    // The short forms are there because an array for each look-up is what a run spends most of its time on.
+    // The fixed-arity overloads exist because allocating a varargs array per lookup would dominate the run time.
 
     public static @Nullable Node find(@Nullable Node from, String key) {
         return from instanceof MapNode map ? map.get(key) : null;
@@ -40,7 +40,7 @@ public final class Nodes {
         return node;
     }
 
-    /** All values at a path of names between dots; a list on the way stands for its items. */
+    /** Returns all values at a dotted path. A list along the path contributes each of its items. */
     public static List<Node> all(Node from, String path) {
         if (from instanceof ListNode list) {
             List<Node> found = new ArrayList<>();
@@ -104,7 +104,7 @@ public final class Nodes {
         return true;
     }
 
-    /** Nearly every list of which maps are wanted holds nothing else, and is not copied. */
+    /** Nearly all such lists contain only maps, and need no copy. */
     @SuppressWarnings("unchecked") // all of them are, and the list never changes
     private static List<MapNode> asMaps(List<Node> items) {
         return (List<MapNode>) (List<?>) items;
@@ -205,7 +205,7 @@ public final class Nodes {
         return found;
     }
 
-    /** The whole number at the path, or {@code absent}. */
+    /** Returns the integer at the path, or {@code absent}. */
     public static int integer(Node from, int absent, String key) {
         return integer(find(from, key), absent);
     }
@@ -229,7 +229,7 @@ public final class Nodes {
      * A flag of a container's program.
      *
      * @param field {@code command} or {@code args}
-     * @param word where the value stands
+     * @param word the argument that contains the value
      */
     public record Argument(String field, Node word, String value) {}
 

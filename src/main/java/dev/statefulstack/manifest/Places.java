@@ -9,10 +9,10 @@ import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the line that the path of a finding means. Paths are written for people: {@code spec.serviceName},
+ * Resolves the path of a finding to a position in the file. Paths are human-readable: {@code spec.serviceName},
  * {@code container kafka env NAME}, {@code container kafka readinessProbe}, {@code spec.ports http}.
  *
- * <p>What is not there is a finding as well, so the way ends at the nearest value that is.
+ * <p>A finding may be about a missing field, so a path resolves to its deepest existing part.
  */
 final class Places {
     private static final String[] LISTS = {"containers", "initContainers", "ephemeralContainers"};
@@ -73,7 +73,7 @@ final class Places {
         return null;
     }
 
-    /** Of a variable its value, of anything else with a name its beginning. */
+    /** Returns the position of a variable's value, or of the start of any other named item. */
     private static Position valueOf(Node item) {
         Node value = Nodes.find(item, "value");
         return value == null ? item.position() : value.position();

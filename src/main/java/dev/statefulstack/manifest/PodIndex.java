@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds workloads by the labels of their pods, so that a fleet does not cost the square of its size. */
+/** Finds workloads by their pod labels, without comparing each selector with each workload. */
 public final class PodIndex {
-    /** Labels that controllers give to pods. A selector may use them: one Service for each pod does. */
+    /** Labels that controllers add to pods. Selectors may use them, as per-pod Services do. */
     private static final List<String> OF_CONTROLLERS = List.of(
             "statefulset.kubernetes.io/pod-name",
             "apps.kubernetes.io/pod-index",
@@ -32,7 +32,7 @@ public final class PodIndex {
         return byLabel.selectedBy(namespace, selector, Integer.MAX_VALUE);
     }
 
-    /** The same, counting labels that pods get only when they are created. */
+    /** Like {@link #selectedBy}, but includes the labels that controllers add. */
     public List<Workload> servedBy(String namespace, Map<String, String> selector) {
         Map<String, String> written = new LinkedHashMap<>(selector);
         written.keySet().removeAll(OF_CONTROLLERS);
@@ -48,7 +48,7 @@ public final class PodIndex {
         return served;
     }
 
-    /** Whether the selector can mean one pod of a set only. */
+    /** Whether the selector can match only one pod of a StatefulSet. */
     public static boolean isForOnePod(Map<String, String> selector) {
         return selector.containsKey(OF_CONTROLLERS.get(0)) || selector.containsKey(OF_CONTROLLERS.get(1));
     }

@@ -24,7 +24,7 @@ public final class PodReferences {
         };
     }
 
-    /** The objects of a kind that the pods cannot do without: the keys that they read of each, by its name. */
+    /** Returns the required objects of a kind by name, each with the keys that the pods read. */
     public static Map<String, Set<String>> in(Node template, String kind) {
         Map<String, Set<String>> found = new TreeMap<>();
         add(template, fields(kind), found);

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What network policies let the pods of a workload do. Where a policy cannot be read for sure, it counts as one that allows. */
+/** Evaluates NetworkPolicies for a workload's pods. A rule that cannot be evaluated with certainty counts as allowing. */
 public final class Policies {
     private static final String DNS = "53";
 
@@ -23,7 +23,7 @@ public final class Policies {
         this.direction = direction;
     }
 
-    /** The NetworkPolicies that select the pods of each StatefulSet, by the set's document. */
+    /** Returns the NetworkPolicies that select the pods of each StatefulSet, by its document. */
     public static Map<Document, List<Document>> bySet(Inventory all) {
         Map<String, List<Workload>> byNamespace = new HashMap<>();
         all.sets().forEach(set -> Groups.add(byNamespace, set.namespace(), set));
@@ -46,12 +46,12 @@ public final class Policies {
         return bySet;
     }
 
-    /** Of the policies that select the pods, those about what they receive. */
+    /** Evaluates the ingress policies among those that select the pods. */
     public static Policies ingress(Workload workload, List<Document> selecting) {
         return of(workload, selecting, "Ingress");
     }
 
-    /** Of the policies that select the pods, those about what they send. */
+    /** Evaluates the egress policies among those that select the pods. */
     public static Policies egress(Workload workload, List<Document> selecting) {
         return of(workload, selecting, "Egress");
     }
@@ -66,7 +66,7 @@ public final class Policies {
         return found;
     }
 
-    /** Without a list of types, a policy is about what pods receive, and about what they send if it has rules for that. */
+    /** Without policyTypes, a policy applies to ingress, and to egress if it has egress rules. */
     private static boolean isAbout(Document policy, String type) {
         List<Node> types = Nodes.items(policy.root(), "spec", "policyTypes");
         if (types.isEmpty()) {
@@ -85,12 +85,12 @@ public final class Policies {
         return policies;
     }
 
-    /** Whether pods of the workload and others of it may speak over the port. */
+    /** Whether the workload's pods may connect to each other on the port. */
     public boolean allowsMembers(String port) {
         return allows(port, true);
     }
 
-    /** Whether the pods may ask for names. */
+    /** Whether the pods may send DNS queries. */
     public boolean allowsDns() {
         return allows(DNS, false);
     }
@@ -116,7 +116,7 @@ public final class Policies {
                     && Names.isDecimal(port, 5)
                     && Integer.parseInt(from) <= Integer.parseInt(port)
                     && Integer.parseInt(port) <= last;
-            // The cluster's DNS may listen elsewhere behind its Service.
+            // The cluster's DNS pods may listen on another port than their Service.
             if (from.isEmpty() || from.equals(port) || isInRange || isNamed(from, port) || isDns(from, port)) {
                 return true;
             }
@@ -149,7 +149,7 @@ public final class Policies {
         return peers.isEmpty();
     }
 
-    /** Pods have addresses of private networks, or of any where the block is a large one. */
+    /** Whether the CIDR block may contain pod IPs: it is private, or covers all addresses. */
     private static boolean isPrivate(MapNode peer) {
         String block = Nodes.text(peer, "ipBlock", "cidr");
         return block.endsWith("/0")

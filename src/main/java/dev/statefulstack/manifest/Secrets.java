@@ -1,10 +1,10 @@
 package dev.statefulstack.manifest;
 
-/** The objects that give a namespace a Secret. */
+/** Recognizes the objects that provide a Secret. */
 public final class Secrets {
     private Secrets() {}
 
-    /** The name of the Secret that the object is, or that a controller makes of it; empty for other objects. */
+    /** Returns the name of the Secret that the object is, or that a controller creates from it; empty for other objects. */
     public static String givenBy(Document document) {
         if (isCertificate(document)) {
             return Nodes.text(document.root(), "spec", "secretName");

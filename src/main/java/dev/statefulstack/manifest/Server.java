@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A server of which no more is known than what stands in its manifest. */
+/** A server without system-specific accessors. */
 public final class Server extends ServerBase {
     private Server(Workload set, MapNode container) {
         super(set, container);

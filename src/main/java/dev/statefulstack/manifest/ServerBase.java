@@ -12,12 +12,12 @@ import java.util.StringJoiner;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A container that runs a server, with its set, as they stand in a manifest. Systems add what they know of theirs. */
+/** A container that runs a server, with its StatefulSet. Subclasses add system-specific accessors. */
 public abstract class ServerBase {
     private final Workload set;
     private final MapNode container;
 
-    /** By name; the first of a name that is there twice. */
+    /** By name. Of duplicates, the first is kept. */
     private final Map<String, MapNode> variables = new HashMap<>();
 
     protected ServerBase(Workload set, MapNode container) {
@@ -41,7 +41,7 @@ public abstract class ServerBase {
         return variables.get(name);
     }
 
-    /** The first variable with such a name, as a place for findings; empty where there is none. */
+    /** Returns the finding path of the first matching variable, or an empty string. */
     public final String placeOfAny(Predicate<String> names) {
         for (MapNode variable : Nodes.maps(container, "env")) {
             String name = Nodes.text(variable, "name");
@@ -52,19 +52,19 @@ public abstract class ServerBase {
         return "";
     }
 
-    /** Where the variable stands, or would; null where the container has no variables. */
+    /** Returns the variable, or else the env list; null if the container has no variables. */
     public final @Nullable Node placeOf(String name) {
         MapNode variable = variable(name);
         return variable == null ? container.get("env") : variable;
     }
 
-    /** The text of the variable; empty where there is none, and where it comes from another object. */
+    /** Returns the variable's literal value, or an empty string if it is absent or has valueFrom. */
     public final String env(String name) {
         MapNode variable = variable(name);
         return variable == null ? "" : Nodes.text(variable, "value");
     }
 
-    /** Whether the variable may have a text that cannot be seen here: it comes from another object, or a shell sets it. */
+    /** Whether the variable's value is unknown here: it may come from another object, or a shell sets it. */
     public final boolean isUnseen(String name) {
         MapNode variable = variable(name);
         return isAssigned(name)
@@ -92,7 +92,7 @@ public abstract class ServerBase {
         return found == null ? "" : found.value();
     }
 
-    /** Whether the variable or flag has the pod's own address, which is another one after each start. */
+    /** Whether the variable or flag contains the pod's IP address, which changes when the pod is recreated. */
     public final boolean isMadeFromAddress(String setting) {
         if (isAddress(setting)) {
             return true;
@@ -122,7 +122,7 @@ public abstract class ServerBase {
         return words.toString();
     }
 
-    /** Whether a claim of the set is mounted at the directory or above it. */
+    /** Whether a PVC of the StatefulSet is mounted at the directory or at a parent. */
     public final boolean keeps(String directory) {
         for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
             if ((directory + "/").startsWith(Nodes.text(mount, "mountPath") + "/")
@@ -134,9 +134,9 @@ public abstract class ServerBase {
     }
 
     /**
-     * Whether the set's volumes belong to root, while the server runs as somebody else: no group owns them, and no init
-     * container changes the owner. A policy for a group, without a user
-     * and a group, means that the cluster adds both, as OpenShift does.
+     * Whether the volumes belong to root while the server runs as another user: there is no fsGroup, and no init container
+     * changes the owner. An fsGroupChangePolicy without a user means that the cluster assigns user and group, as OpenShift
+     * does.
      */
     public final boolean lacksGroup() {
         String own = text("securityContext", "runAsUser");
@@ -160,7 +160,7 @@ public abstract class ServerBase {
         return set.replicas();
     }
 
-    /** The ordinal of the pod with that name; null where the set has no such pod. */
+    /** Returns the ordinal of the named pod, or null if the StatefulSet has no such pod. */
     public final @Nullable Integer ordinal(String pod) {
         String prefix = set.name() + "-";
         String number = pod.startsWith(prefix) ? pod.substring(prefix.length()) : "";
@@ -197,7 +197,7 @@ public abstract class ServerBase {
         set.document().report(rule, Workload.containerName(container) + " " + part, what, fix);
     }
 
-    /** Adds a finding about a part of the set. */
+    /** Adds a finding about a part of the StatefulSet. */
     public final void reportSet(Rule rule, String path, String what, String fix) {
         set.document().report(rule, path, what, fix);
     }

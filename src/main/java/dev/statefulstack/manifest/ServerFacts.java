@@ -7,42 +7,42 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one system tells the rules for all servers. Its description answers, and a rule finds the answers of all systems in
- * {@link Inventory#facts}.
+ * Facts about one system that the system-independent checks need. They get those of all systems from {@link
+ * Inventory#facts}.
  */
 public interface ServerFacts {
-    /** The last parts of the names of its images. */
+    /** The last path segments of its image names. */
     List<String> images();
 
     /** Whether the container runs one of its servers. */
     boolean runs(MapNode container);
 
-    /** Ports that its servers open without being told, and that manifests seldom declare. */
+    /** Ports that its servers open by default, and that manifests seldom declare. */
     List<Integer> ports();
 
     Voters voters();
 
     Readiness readiness();
 
-    /** Where its servers keep what must not be lost; null where that is not known. */
+    /** Its data directory; null if unknown. */
     @Nullable
     Data data();
 
-    /** Finds a word by which a server is told of others, in what {@link Told} reads; null where that is not known. */
+    /** Matches its replication or peer discovery settings in what {@link Told} searches; null if unknown. */
     @Nullable
     Pattern joined();
 
-    /** Variables and flags with the name under which a member's data is known to it and to the others. */
+    /** Variables and flags with the identity that a member's data is tied to. */
     List<String> identities();
 
     Variables variables();
 
     /**
-     * Which members decide by majority.
+     * The members that form the quorum.
      *
-     * @param lists where manifests list them, in whatever image
-     * @param images last parts of the names of those in which each member votes, also where nobody lists it
-     * @param haveRules whether rules of the system itself compare the list with the pods
+     * @param lists the settings that list them, in any image
+     * @param images last segments of the names of images in which every member votes, even without a list
+     * @param haveRules whether the system's own checks compare the list with the pods
      */
     record Voters(List<ListedIn> lists, List<String> images, boolean haveRules) {
         public static final Voters NONE = new Voters(List.of(), List.of(), false);
@@ -65,10 +65,10 @@ public interface ServerFacts {
     }
 
     /**
-     * What asks the whole system whether a single member is ready. Only a majority that works together says yes.
+     * Readiness probes that succeed only if the cluster has a quorum.
      *
-     * @param questions parts of probes that do so, in whatever image
-     * @param path of an HTTP probe that does, where the system's own list of voters shows whose it is; empty for none
+     * @param questions substrings of such probes, in any image
+     * @param path of such an HTTP probe, which counts only if the image or voter list identifies the system; empty for none
      */
     record Readiness(List<String> questions, String path) {
         public static final Readiness OF_ITSELF = new Readiness(List.of(), "");
@@ -81,8 +81,8 @@ public interface ServerFacts {
     /**
      * Where the official images keep data.
      *
-     * @param directory the one that they write to
-     * @param settings variables and flags that name another one; a part of a file that does is one too
+     * @param directory the default data directory
+     * @param settings variables, flags and configuration keys that override it
      * @param move null if all versions use the same directory
      */
     record Data(
@@ -112,10 +112,10 @@ public interface ServerFacts {
     }
 
     /**
-     * What its images make of variables.
+     * How its images treat environment variables.
      *
-     * @param allRead names of images that take every variable which begins with the server's name for a setting
-     * @param hasBraces whether the server itself replaces names in braces, such as <code>${HOSTNAME}</code>
+     * @param allRead matches images that read every variable with the server's prefix as a setting
+     * @param hasBraces whether the server itself expands references such as <code>${HOSTNAME}</code>
      */
     record Variables(Pattern allRead, boolean hasBraces) {
         public static final Variables PLAIN = of("", false);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A Service with what checks ask of it. */
+/** A Service manifest, with the accessors that checks need. */
 public record ServiceDocument(Document document) {
     static List<ServiceDocument> in(List<Document> documents) {
         List<ServiceDocument> services = new ArrayList<>();
@@ -26,12 +26,12 @@ public record ServiceDocument(Document document) {
         return text("clusterIP").equals("None");
     }
 
-    /** Whether it has an address of its own, for which kubelets inject variables. */
+    /** Whether it has a cluster IP, for which kubelets inject service link variables. */
     public boolean hasClusterIp() {
         return !isHeadless() && !isAlias();
     }
 
-    /** Whether it is another name for something outside. */
+    /** Whether its type is ExternalName. */
     public boolean isAlias() {
         return text("type").equals("ExternalName");
     }
@@ -57,7 +57,7 @@ public record ServiceDocument(Document document) {
         document.report(rule, path, what, fix);
     }
 
-    /** Whether one of the ports says that it speaks gRPC. */
+    /** Whether one of its ports is declared as gRPC. */
     public boolean isGrpc() {
         for (MapNode port : ports()) {
             if (isGrpc(port)) {

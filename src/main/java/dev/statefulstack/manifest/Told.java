@@ -3,13 +3,13 @@ package dev.statefulstack.manifest;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What pods are told: by their template, and by the ConfigMaps that they read. */
+/** Searches the configuration of pods: their template, and the ConfigMaps that they read. */
 public final class Told {
     private Told() {}
 
     /**
-     * Whether such words are among it, or may be: files of a Secret, and a ConfigMap that is not among the manifests, may say
-     * anything.
+     * Whether the configuration may contain the pattern. A mounted Secret, or a ConfigMap that is not among the manifests,
+     * may contain anything.
      */
     public static boolean mayHold(Pattern words, Workload pods, List<Document> manifests) {
         boolean hasSecretFiles = pods.volumes().stream().anyMatch(volume -> volume.get("secret") != null);

@@ -13,14 +13,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document that makes pods, or is one.
+ * A document that creates pods, or is one.
  *
  * @param template holds the pods' metadata and spec
  */
 public record Workload(Document document, MapNode template) {
     private static final MapNode NOTHING = new MapNode(List.of());
 
-    /** A document that makes pods by its kind, even where its template is missing. */
+    /** Wraps a document of a workload kind, even if its pod template is missing. */
     public Workload(Document document) {
         this(document, Objects.requireNonNullElse(templateOf(document.root()), NOTHING));
     }
@@ -46,7 +46,7 @@ public record Workload(Document document, MapNode template) {
         return sets;
     }
 
-    /** What holds metadata and spec of the pods that the object makes, or null where it makes none. */
+    /** Returns the object's pod template, or null if it has none. */
     public static @Nullable MapNode templateOf(MapNode root) {
         if (Nodes.find(root, "spec", "template", "spec") instanceof MapNode) {
             return (MapNode) Nodes.find(root, "spec", "template");
@@ -66,7 +66,7 @@ public record Workload(Document document, MapNode template) {
         return document.kind().equals("Deployment");
     }
 
-    /** Whether the API server makes the selector, or there is none. */
+    /** Whether the API server generates the selector, or there is none. */
     public boolean isWithoutSelector() {
         return switch (document.kind()) {
             case "Job", "CronJob", "Pod", "ReplicationController" -> true;
@@ -86,7 +86,7 @@ public record Workload(Document document, MapNode template) {
         return Nodes.strings(document.root(), "spec", "selector", "matchLabels");
     }
 
-    /** Whether the selector says more than equalities. */
+    /** Whether the selector has matchExpressions. */
     public boolean hasSelectorExpressions() {
         return !Nodes.items(document.root(), "spec", "selector", "matchExpressions")
                 .isEmpty();
@@ -100,7 +100,7 @@ public record Workload(Document document, MapNode template) {
         return Nodes.maps(template, "spec", "containers");
     }
 
-    /** Whether nothing says when pods are ready: they count as ready as soon as their containers run. */
+    /** Whether the pods have no readiness or startup probe, so that they are ready as soon as their containers run. */
     public boolean isReadyAtOnce() {
         for (MapNode container : containers()) {
             if (container.get("readinessProbe") != null || container.get("startupProbe") != null) {
@@ -141,12 +141,12 @@ public record Workload(Document document, MapNode template) {
         return false;
     }
 
-    /** Whether Kubernetes deletes the volumes together with the set. */
+    /** Whether Kubernetes deletes the PVCs together with the StatefulSet. */
     public boolean losesVolumesWhenDeleted() {
         return deletesClaims("whenDeleted");
     }
 
-    /** Whether Kubernetes deletes the volumes of the pods that go when the set gets smaller. */
+    /** Whether Kubernetes deletes the PVCs of the removed pods on scale-down. */
     public boolean losesVolumesWhenScaled() {
         return deletesClaims("whenScaled");
     }
@@ -160,7 +160,7 @@ public record Workload(Document document, MapNode template) {
         return Nodes.text(document.root(), "spec", "serviceName");
     }
 
-    /** One member where the field is absent, as the API server fills in; never so many that a loop over them takes long. */
+    /** Defaults to 1, as in the API server. The value is capped, so that loops over the replicas stay fast. */
     public int replicas() {
         return Math.max(0, Math.min(Identity.MOST_REPLICAS, Nodes.integer(document.root(), 1, "spec", "replicas")));
     }
@@ -169,17 +169,17 @@ public record Workload(Document document, MapNode template) {
         return Nodes.integer(document.root(), 0, "spec", "ordinals", "start");
     }
 
-    /** The name of the set's first pod, which is the last to go. */
+    /** Returns the name of the pod with the lowest ordinal, which a scale-down removes last. */
     public String firstPod() {
         return name() + "-" + firstOrdinal();
     }
 
-    /** Whether the set will have a pod with that number. */
+    /** Whether the StatefulSet will have a pod with that ordinal. */
     public boolean hasOrdinal(int ordinal) {
         return ordinal >= firstOrdinal() && ordinal - firstOrdinal() < replicas();
     }
 
-    /** Whether all pods of a set are created without waiting for each other. */
+    /** Whether podManagementPolicy is Parallel. */
     public boolean isParallel() {
         return Nodes.text(document.root(), "spec", "podManagementPolicy").equals("Parallel");
     }
@@ -195,17 +195,17 @@ public record Workload(Document document, MapNode template) {
         document.report(rule, path, what, fix);
     }
 
-    /** Adds a finding about a value that was found already. */
+    /** Adds a finding about a given node. */
     public void report(Rule rule, Node value, String path, String what, String fix) {
         document.report(rule, value, path, what, fix);
     }
 
-    /** Adds a finding about a part of a text. */
+    /** Adds a finding about a part of a string. */
     public void report(Rule rule, Node text, int index, String path, String what, String fix) {
         document.report(rule, text, index, path, what, fix);
     }
 
-    /** Null where the container has none that can be read. */
+    /** Returns the container's image, or null if it is missing or invalid. */
     public static @Nullable ImageReference image(Node container) {
         return ImageReference.parse(Nodes.text(container, "image"));
     }

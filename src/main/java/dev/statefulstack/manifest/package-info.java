@@ -1,4 +1,4 @@
-/** Reads anybody's manifests: objects, workloads, pods, servers, and how they refer to each other. */
+/** Reads any manifests: objects, workloads, pods, servers, and the references between them. */
 @NullMarked
 package dev.statefulstack.manifest;
 

@@ -41,7 +41,7 @@ public final class Redactor {
 
     // ---- by name and syntax
 
-    /** Whether a variable or setting certainly has a credential as its literal value, which is worth a warning. */
+    /** Whether a variable or setting certainly has a credential as its literal value, which justifies a warning. */
     public static boolean isCredential(String name, String value) {
         return SecretNames.of(name) == Level.CERTAIN && SecretNames.isLiteral(value);
     }
@@ -124,7 +124,7 @@ public final class Redactor {
         return message.isEmpty() ? message : masked(message, find(message));
     }
 
-    /** The same for a message about the value at this position: if that is secret, it is left out however common it is. */
+    /** Redacts a message about the value at this position. A secret there is masked even if it is a common word. */
     public String message(String message, Position about) {
         ScalarNode value = scanned().byPosition.get(about);
         if (value == null) {

@@ -13,7 +13,7 @@ final class SecretNames {
         PUBLIC,
         /** Left out of output. */
         POSSIBLE,
-        /** Also worth a warning. */
+        /** Also causes a warning. */
         CERTAIN
     }
 

@@ -13,7 +13,7 @@ final class TextScanner {
     /** How far behind a program's name its flags are expected. */
     private static final int COMMAND_LENGTH = 400;
 
-    /** Directives whose arguments are secret wherever they stand in a line. */
+    /** Directives whose arguments are secret anywhere in a line. */
     private static final List<String> DIRECTIVES = List.of(
             "requirepass", "masterauth", "primaryauth", "auth-pass", "sentinel-pass", "add_user", "change_password");
 

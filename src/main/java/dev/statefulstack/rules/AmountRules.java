@@ -6,16 +6,16 @@ import dev.statefulstack.plan.Quantities;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/** What can be wrong with amounts of memory, CPU and storage. */
+/** Rules for memory, CPU and storage quantities. */
 public final class AmountRules {
     public static final Rule ILLEGAL = Rule.fatal(
             "quantity-illegal",
-            "the API server refuses the value, and nothing can be computed from it",
+            "the API server rejects the value, and no other setting can be derived from it",
             "apimachinery kubernetes/kubernetes pkg/api/resource/quantity.go");
 
     public static final Rule OVER_LIMIT = Rule.fatal(
             "requests-over-limits",
-            "the API server refuses a request above its limit",
+            "the API server rejects a request that exceeds its limit",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go");
 
     public static final Rule UNIT = Rule.error(
@@ -43,13 +43,13 @@ public final class AmountRules {
         return isRequest && cores.compareTo(IMPOSSIBLE_CORES) >= 0 ? CORES.as(Severity.ERROR) : CORES;
     }
 
-    /** What is wrong with an implausible amount of CPU. */
+    /** Describes an implausible CPU quantity. */
     public static String tooManyCores(String text, BigDecimal cores) {
         return "'" + text + "' is " + (cores.precision() - cores.scale() > 20 ? cores : cores.toBigInteger())
                 + " cores";
     }
 
-    /** What to write instead: 500M and 500Mi were meant as millicores, and 2Gi as cores. */
+    /** Suggests a fix: 500M and 500Mi were meant as millicores, and 2Gi as cores. */
     public static String fewerCores(String text) {
         String number = text.replaceFirst("[kKMGTPE]i?$", "");
         if (number.matches("[1-9]\\d{1,4}")) {
@@ -57,10 +57,10 @@ public final class AmountRules {
         }
         return number.matches("\\d(\\.\\d+)?")
                 ? "write \"" + number + "\" for cores"
-                : "write one such as \"500m\" or \"2\"";
+                : "write a quantity such as \"500m\" or \"2\"";
     }
 
-    /** What to write instead of a size that Kubernetes cannot read, or reads as bytes. */
+    /** Suggests a fix for a size that Kubernetes cannot parse, or reads as bytes. */
     public static String mend(String text, String example) {
         String meant = Quantities.meant(text);
         return meant == null ? "write a size such as \"" + example + "\"" : "write \"" + meant + "\"";

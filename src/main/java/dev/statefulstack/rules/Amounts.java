@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Amounts of memory, CPU and storage. */
+/** Checks memory, CPU and storage quantities. */
 final class Amounts implements Check {
     /** A warning, because a tiny request or PVC does not keep a pod from running. */
     private static final Rule TINY = AmountRules.UNIT.as(Severity.WARNING);
@@ -74,7 +74,7 @@ final class Amounts implements Check {
         }
     }
 
-    /** Zero where the value is no amount. */
+    /** Returns zero if the value is not a valid quantity. */
     private static BigDecimal amount(Document document, String path, MapNode.Entry resource, boolean isRequest) {
         Node value = resource.value();
         String text = Nodes.text(value);
@@ -86,14 +86,14 @@ final class Amounts implements Check {
                     value,
                     path,
                     "'" + text + "' is not a valid quantity",
-                    meant == null ? "write one such as 500m, 2 or 4Gi" : "write " + meant);
+                    meant == null ? "write a quantity such as 500m, 2 or 4Gi" : "write " + meant);
             return BigDecimal.ZERO;
         }
         unit(document, path, resource, amount, isRequest);
         return amount;
     }
 
-    /** Looks for a valid quantity whose suffix means something else than its author thought. */
+    /** Detects a valid quantity with an unintended suffix. */
     private static void unit(
             Document document, String path, MapNode.Entry resource, BigDecimal amount, boolean isRequest) {
         String name = resource.key().text();
@@ -105,7 +105,7 @@ final class Amounts implements Check {
                 && amount.toBigInteger().bitLength() < Long.SIZE
                 && Quantities.lacksUnit(amount.longValue());
         if (!document.isFromFile() && document.isReported(rule == null ? TINY : rule)) {
-            // The stack has named the user's own line.
+            // The stack has already reported it at the user's line.
             return;
         }
         if (rule != null) {

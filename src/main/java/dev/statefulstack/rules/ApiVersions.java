@@ -15,13 +15,13 @@ import java.util.StringTokenizer;
 final class ApiVersions implements Check {
     private static final Rule REMOVED = Rule.error(
             "api-version-removed",
-            "the API server refuses the object: 'no matches for kind'",
+            "the API server rejects the object: 'no matches for kind'",
             "k8s.io/api APILifecycleRemoved; Kubernetes documentation: deprecated API migration guide");
 
     /**
-     * Since when a type is gone.
+     * The version that removed a type.
      *
-     * @param instead empty where nothing takes its place
+     * @param instead the replacement API; empty if there is none
      */
     private record Removal(KubernetesVersion since, String instead) {}
 

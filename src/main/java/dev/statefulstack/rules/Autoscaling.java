@@ -8,13 +8,13 @@ import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;
 
-/** Numbers of pods that an autoscaler owns. */
+/** Checks for replica counts that conflict with a HorizontalPodAutoscaler. */
 final class Autoscaling implements Check {
     private static final String SCALER = "HorizontalPodAutoscaler";
 
     private static final Rule TWO_OWNERS = Rule.warning(
             "replicas-with-autoscaler",
-            "each apply sets the number back to that of the manifest, and the autoscaler then changes it again",
+            "each apply resets the replica count to the manifest's value, and the autoscaler then changes it again",
             "Kubernetes documentation: horizontal pod autoscaling, migrating to it");
 
     @Override
@@ -25,14 +25,14 @@ final class Autoscaling implements Check {
                     workload.report(
                             TWO_OWNERS,
                             "spec.replicas",
-                            "the " + document.kind() + " " + document.name() + " sets the number, too",
-                            "leave replicas out");
+                            "the " + document.kind() + " " + document.name() + " also sets the replica count",
+                            "remove spec.replicas");
                 }
             }
         }
     }
 
-    /** Whether an autoscaler says how many pods there are, so that no manifest shows it. */
+    /** Whether an autoscaler controls the replica count, so that the manifest does not show it. */
     static boolean isScaled(Workload workload, Inventory all) {
         for (Document document : all.documents()) {
             if (document.kind().equals(SCALER) && owns(document, workload)) {

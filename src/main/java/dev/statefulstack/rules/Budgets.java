@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.manifest.Amount;
@@ -16,36 +17,35 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** PodDisruptionBudgets, against the pods that they count. */
+/** Checks PodDisruptionBudgets against the pods that they select. */
 final class Budgets implements Check {
     private static final Rule MISSING = Rule.info(
             "pdb-missing",
-            "draining several nodes at a time may stop all members",
+            "draining several nodes at once may evict all members",
             "kubernetes/kubernetes pkg/controller/disruption/disruption.go");
     private static final Rule BLOCKS = Rule.warning(
             "pdb-blocks-all-drains",
-            "no pod can ever be evicted, so draining and upgrading nodes never ends",
+            "no pod can ever be evicted, so node drains and node upgrades hang",
             "kubernetes/kubernetes pkg/controller/disruption/disruption.go updatePdbStatus");
     private static final Rule QUORUM = Rule.error(
             "pdb-allows-quorum-loss",
-            "draining nodes may stop so many voters at the same time that no majority is left",
+            "node drains may evict so many voters at once that the quorum is lost",
             "kubernetes/kubernetes pkg/controller/disruption/disruption.go updatePdbStatus");
     private static final Rule OVERLAP = Rule.error(
             "pdb-overlap",
-            "a pod with two budgets cannot be evicted at all: the API server answers with error 500",
+            "a pod with two PodDisruptionBudgets cannot be evicted: the API server returns error 500",
             "kubernetes/kubernetes pkg/registry/core/pod/storage/eviction.go Create");
     private static final Rule NO_BOUND = Rule.error(
             "pdb-no-bound",
-            "the API server accepts the budget and then refuses every eviction",
+            "the API server accepts the PodDisruptionBudget and then rejects every eviction",
             "kubernetes/kubernetes pkg/controller/disruption/disruption.go getExpectedPodCount");
     private static final Rule NOTHING = Rule.warning(
             "pdb-matches-nothing",
-            "the budget protects no pod",
+            "the PodDisruptionBudget protects no pod",
             "kubernetes/kubernetes pkg/controller/disruption/disruption.go");
     private static final Rule POLICY = Rule.info(
             "pdb-unhealthy-policy-default",
-            "members that never become ready then block the draining of nodes; whether it is safe to evict them"
-                    + " depends on the system",
+            "members that never become ready block node drains; whether it is safe to evict them depends on the system",
             "kubernetes/kubernetes pkg/registry/core/pod/storage/eviction.go");
 
     @Override
@@ -70,9 +70,9 @@ final class Budgets implements Check {
                             .report(
                                     OVERLAP,
                                     "spec.selector",
-                                    "the budget counts the pods of " + workload.document() + ", as " + other.document()
-                                            + " does",
-                                    "leave one budget for each pod");
+                                    "this PodDisruptionBudget and " + other.document() + " both select the pods of "
+                                            + workload.document(),
+                                    "keep only one PodDisruptionBudget per pod");
                 }
             }
         }
@@ -127,30 +127,30 @@ final class Budgets implements Check {
         }
         if (least == null && most == null) {
             document.report(
-                    NO_BOUND, "spec", "neither minAvailable nor maxUnavailable is there", "set maxUnavailable: 1");
+                    NO_BOUND, "spec", "neither minAvailable nor maxUnavailable is set", "set maxUnavailable: 1");
             return;
         }
-        // Stacks leave it out on purpose: what is not ready for clients may still vote.
+        // Stacks omit it on purpose: a member that is not ready for clients may still vote.
         if (!document.isGenerated() && Nodes.find(budget.root(), "spec", "unhealthyPodEvictionPolicy") == null) {
             document.report(
                     POLICY,
                     "spec",
                     "unhealthyPodEvictionPolicy is not set",
-                    "set AlwaysAllow where losing a member that is not ready does no harm, else IfHealthyBudget");
+                    "set AlwaysAllow if evicting an unready member is safe, otherwise IfHealthyBudget");
         }
         if (!counted.isEmpty()) {
             amounts(document, least, most, counted, all);
         }
     }
 
-    /** Whether it only changes a part of another manifest. */
+    /** Whether it is a patch for another manifest. */
     private static boolean isPatch(Inventory.Budget budget) {
         return Nodes.find(budget.root(), "spec", "minAvailable") == null
                 && Nodes.find(budget.root(), "spec", "maxUnavailable") == null
                 && Nodes.find(budget.root(), "spec", "selector") == null;
     }
 
-    /** Where no pods without a budget are near, it is one of a component that is switched off. */
+    /** Only an info unless the selector nearly matches some pods: it probably belongs to a disabled component. */
     private static void idle(Inventory.Budget budget, Set<Document> covered, Inventory all) {
         Document document = budget.document();
         boolean needed = false;
@@ -163,15 +163,15 @@ final class Budgets implements Check {
         document.report(
                 needed ? NOTHING : NOTHING.as(Severity.INFO),
                 "spec.selector",
-                "no pod here has the labels " + budget.selector(),
-                "use the labels of the pods that it is for");
+                "no pod in these manifests has the labels " + budget.selector(),
+                "use the labels of the pods that it should protect");
     }
 
     private static void amounts(
             Document document, @Nullable Node least, @Nullable Node most, List<Workload> counted, Inventory all) {
         int pods = 0;
         for (Workload workload : counted) {
-            // An autoscaler may have the word about the number.
+            // An autoscaler may control the replica count.
             if (workload.isDeployment() && Nodes.find(workload.document().root(), "spec", "replicas") == null) {
                 return;
             }
@@ -190,15 +190,17 @@ final class Budgets implements Check {
             document.report(
                     BLOCKS,
                     path,
-                    healthy + " of " + pods + " pods must always be available",
-                    pods == 1 ? "remove the budget: it cannot protect a single member" : "set maxUnavailable: 1");
+                    healthy + " of " + Counts.of(pods, "pod") + " must always be available",
+                    pods == 1
+                            ? "remove the PodDisruptionBudget: it cannot protect a single member"
+                            : "set maxUnavailable: 1");
         }
         Quorum.Voters voters = counted.size() == 1 ? Quorum.votersOf(counted.get(0), all) : null;
         if (voters != null && pods > 2 && healthy < pods / 2 + 1) {
             document.report(
                     QUORUM,
                     path,
-                    (pods - healthy) + " of " + pods + " voters may be evicted together",
+                    (pods - healthy) + " of " + pods + " voters may be evicted at the same time",
                     "set maxUnavailable: 1");
         }
     }

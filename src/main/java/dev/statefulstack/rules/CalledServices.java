@@ -17,23 +17,23 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Names of Services and of pods that are not there, where one is that they may have meant. Without such a one nothing is
- * said: operators make Services too, and other repositories.
+ * Checks for references to Services and pods that do not exist. It reports one only if a similar name exists, because
+ * operators and other repositories create Services too.
  */
 public final class CalledServices implements Check {
     private static final Rule UNKNOWN =
             Rule.warning("service-name-unknown", "the name does not resolve", "Kubernetes DNS specification");
     public static final Rule PORT = Rule.warning(
             "service-port-unknown",
-            "the address of a Service answers on its own ports only",
+            "a Service's cluster IP accepts connections only on the ports that the Service declares",
             "Kubernetes documentation: virtual IPs and Service proxies");
     private static final Rule POD =
             Rule.warning("peer-name-unknown", "no pod will ever have this name", "Kubernetes DNS specification");
 
-    /** So many letters for each one that may differ: short names are near each other by accident. */
+    /** Characters of a name per tolerated typo: short names are often similar by accident. */
     private static final int LETTERS_FOR_A_SLIP = 5;
 
-    /** The same where namespace and {@code svc} leave no doubt that a Service is meant. */
+    /** A lower value for names whose namespace and {@code svc} prove that they refer to a Service. */
     private static final int LETTERS_OF_FULL_NAMES = 4;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
@@ -52,11 +52,11 @@ public final class CalledServices implements Check {
             }
         }
 
-        /** What the name may have meant; empty if no Service is near it. */
+        /** Returns the probably intended name, or an empty string if no Service has a similar one. */
         String meant(String namespace, String name, boolean full) {
             List<String> siblings = byNameWithoutNumbers.getOrDefault(withoutNumbers(namespace, name), List.of());
             if (!siblings.isEmpty()) {
-                // One Service for each member: db-0-internal, db-1-internal. A single one may have a sister elsewhere.
+                // One Service per member: db-0-internal, db-1-internal. A single one may have a sibling elsewhere.
                 return siblings.size() > 1 ? "one of " + String.join(", ", siblings) : "";
             }
             int most = Math.min(2, name.length() / (full ? LETTERS_OF_FULL_NAMES : LETTERS_FOR_A_SLIP));
@@ -116,7 +116,7 @@ public final class CalledServices implements Check {
         }
     }
 
-    /** Behind a headless Service, clients reach the pods' own ports. Lists of members have a rule of their own. */
+    /** Behind a headless Service, clients connect to the pods' ports directly. Peer lists have their own rule. */
     private static void port(MemberAddresses.Token token, ServiceDocument service) {
         if (token.port().isEmpty()
                 || token.listed()
@@ -134,7 +134,7 @@ public final class CalledServices implements Check {
         }
     }
 
-    /** {@code db-shrad1-0.db-headless}, where the sets of that Service are db-shard1 and db-shard2. */
+    /** Detects {@code db-shrad1-0.db-headless} if the StatefulSets of that Service are db-shard1 and db-shard2. */
     private static void pod(MemberAddresses.Token token, Map<String, List<String>> governed) {
         List<String> labels = token.labels();
         String pod = labels.get(0);
@@ -148,7 +148,8 @@ public final class CalledServices implements Check {
         String name = pod.substring(0, dash);
         String meant = Nearest.to(name, sets, Math.min(2, name.length() / 2));
         if (!meant.isEmpty()) {
-            token.report(POD, "no set is called " + name, "did you mean " + meant + pod.substring(dash) + "?");
+            token.report(
+                    POD, "there is no StatefulSet " + name, "did you mean " + meant + pod.substring(dash) + "?");
         }
     }
 }

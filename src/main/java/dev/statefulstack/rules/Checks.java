@@ -7,9 +7,9 @@ import dev.statefulstack.manifest.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All checks of manifests. */
+/** Runs the system-independent checks of manifests. */
 public final class Checks {
-    /** What one document can get wrong by itself, and an option of a stack as well as anybody's YAML. */
+    /** Checks of a single document. Both stack options and third-party YAML can violate them. */
     private static final List<Check> SINGLE = List.of(
             new ObjectNames(),
             new Ports(),
@@ -21,11 +21,11 @@ public final class Checks {
             new ConfigSecrets(),
             new ScriptLines());
 
-    /** What only shows when documents are seen together. */
+    /** Checks that compare several documents. */
     private static final List<Check> ACROSS = List.of(
             new DuplicateObjects(), new ServiceWiring(), new PeerAddresses(), new SelectorOverlap(), new ClaimNames());
 
-    /** What no option can break, so that a stack needs it only when its objects were edited. */
+    /** Checks that no option can violate, so a stack runs them only if its objects were edited. */
     private static final class Rest {
         private static final List<Check> ALL = List.of(
                 new HeadlessServices(),
@@ -57,10 +57,10 @@ public final class Checks {
         private Rest() {}
     }
 
-    /** Not among the rules, because no manifest should be able to show it. */
+    /** Not in {@link #rules}: it reports a bug, so no example manifest can trigger it. */
     public static final Rule FAILED = Rule.warning(
             "check-failed",
-            "a check ended early, so its findings are missing here; all others are complete",
+            "a check failed with an exception, so its findings are missing; the other checks are complete",
             "statefulstack");
 
     private Checks() {}
@@ -75,25 +75,25 @@ public final class Checks {
         return rules;
     }
 
-    /** All that options of a stack can break, which knows the oldest Kubernetes that it is for. */
+    /** Runs the checks that stack options can violate. */
     public static void run(Inventory all) {
         check(SINGLE, all);
         check(ACROSS, all);
     }
 
-    /** What {@link #run} leaves out: no option can break it, but edits and other authors can. */
+    /** Runs the checks that {@link #run} omits, which only edits and third-party manifests can violate. */
     public static void runRest(List<Document> documents, List<Check> systems) {
         check(Rest.ALL, new Inventory(documents, null, systems));
     }
 
-    /** All checks, for manifests of unknown origin. */
+    /** Runs all checks, for third-party manifests. */
     public static void runAll(Inventory all) {
         check(SINGLE, all);
         check(ACROSS, all);
         check(Rest.ALL, all);
     }
 
-    /** Only what shows when documents are seen together, for those that have passed the rest. */
+    /** Runs only the cross-document checks, for documents that have passed the others. */
     public static void runAcross(List<Document> documents) {
         check(ACROSS, new Inventory(documents, null));
     }
@@ -104,7 +104,7 @@ public final class Checks {
         }
     }
 
-    /** A mistake in one check costs only what that check would have found. */
+    /** Runs one check. If it throws, only its own findings are lost. */
     public static void run(Check check, Inventory all) {
         try {
             check.check(all);

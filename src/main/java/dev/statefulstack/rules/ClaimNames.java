@@ -12,7 +12,7 @@ import java.util.Map;
 final class ClaimNames implements Check {
     private static final Rule COLLISION = Rule.error(
             "pvc-name-collision",
-            "a claim is called <template>-<set>-<ordinal>, so two sets would write to one volume",
+            "a PVC is named <template>-<statefulset>-<ordinal>, so two StatefulSets would write to one volume",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getPersistentVolumeClaimName");
 
     @Override
@@ -26,8 +26,8 @@ final class ClaimNames implements Check {
                     set.report(
                             COLLISION,
                             "spec.volumeClaimTemplates",
-                            set.name() + " and " + other.name() + " would share the claims " + prefix + "-...",
-                            "rename one of the sets");
+                            set.name() + " and " + other.name() + " would share the PVCs " + prefix + "-...",
+                            "rename one of the StatefulSets");
                 }
             }
         }

@@ -11,23 +11,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Claim templates of StatefulSets. */
+/** Checks the volumeClaimTemplates of StatefulSets. */
 final class ClaimRules implements Check {
     private static final Rule INCOMPLETE = Rule.error(
             "claim-template-incomplete",
-            "below Kubernetes 1.34 the API server accepts the set and refuses every claim, so no pod appears",
+            "before Kubernetes 1.34 the API server accepts the StatefulSet and rejects every PVC, so no pod is created",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimSpec");
     private static final Rule DELETED = Rule.warning(
             "pvc-deleted-on-scale-down",
-            "the data of a member is deleted as soon as the set is scaled down",
+            "a member's data is deleted as soon as the StatefulSet is scaled down",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go updateClaimOwnerRefForSetAndPod");
     private static final Rule UNMOUNTED = Rule.warning(
             "claim-template-unmounted",
-            "volumes are created and paid for, but the data is written into the container's own layer and lost with it",
+            "volumes are provisioned and billed, but the data is written to the container's writable layer and lost on restart",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go updateStorage");
     private static final Rule SHADOWS = Rule.warning(
             "claim-template-shadows-volume",
-            "the claim silently replaces the volume",
+            "the PVC silently replaces the pod's volume",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go updateStorage");
 
     @Override
@@ -42,12 +42,12 @@ final class ClaimRules implements Check {
                 document.report(
                         DELETED,
                         "spec.persistentVolumeClaimRetentionPolicy.whenScaled",
-                        "claims of " + set.name() + " are deleted when it is scaled down",
+                        "the PVCs of " + set.name() + " are deleted when it is scaled down",
                         "use Retain");
             }
             Set<String> volumes = new HashSet<>();
             for (MapNode volume : set.volumes()) {
-                // Many charts name the claim here too, which changes nothing.
+                // Many charts also list the PVC here, which has no effect.
                 boolean placeholder = volume.entries().size() < 2 || volume.get("persistentVolumeClaim") != null;
                 volumes.add(placeholder ? "" : Nodes.text(volume, "name"));
             }
@@ -82,15 +82,16 @@ final class ClaimRules implements Check {
                     INCOMPLETE,
                     claim,
                     path,
-                    "the claim '" + name + "' has no " + (modes ? "resources.requests.storage" : "accessModes"),
-                    modes ? "set the size of the claim" : "set accessModes: [ReadWriteOnce]");
+                    "the volumeClaimTemplate '" + name + "' has no "
+                            + (modes ? "resources.requests.storage" : "accessModes"),
+                    modes ? "set the storage request" : "set accessModes: [ReadWriteOnce]");
         }
         if (volumes.contains(name)) {
             document.report(
                     SHADOWS,
                     claim,
                     path,
-                    "'" + name + "' is the name of a volume of the pod too",
+                    "'" + name + "' is also the name of a pod volume",
                     "rename one of them");
         }
         if (!mounted.contains(name)) {
@@ -98,8 +99,8 @@ final class ClaimRules implements Check {
                     UNMOUNTED,
                     claim,
                     path,
-                    "no container mounts the claim '" + name + "'",
-                    "mount it where the data is, or remove it");
+                    "no container mounts the volumeClaimTemplate '" + name + "'",
+                    "mount it at the data directory, or remove it");
         }
     }
 }

@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What Kubernetes makes of dollars in variables, commands, hooks and paths, and what it leaves. */
+/** Checks how Kubernetes expands variable references in variables, commands, hooks and subPathExpr. */
 final class Commands implements Check {
     private static final Rule BRACES = Rule.warning(
             "env-brace-ref",
-            "Kubernetes replaces only $(NAME); without a shell, the process gets the literal text",
+            "Kubernetes expands only $(NAME); without a shell, the process receives the literal string",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go");
     private static final Rule COLLAPSED = Rule.warning(
             "env-dollar-collapsed",
-            "in commands and arguments, Kubernetes turns two dollar signs into one, so the shell gets a different text",
+            "in command and args, Kubernetes reduces $$ to $, so the shell receives a different string",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go Expand");
     private static final Rule HOOK = Rule.error(
             "hook-command-ref",
-            "in hooks, Kubernetes replaces nothing; a shell would run a program of that name",
+            "Kubernetes expands no variables in lifecycle hooks; a shell would run $(NAME) as a command",
             "kubernetes/kubernetes pkg/kubelet/lifecycle/handlers.go Run");
     private static final Rule SUB_PATH = Rule.error(
             "subpath-expr-unresolved",
@@ -36,7 +36,7 @@ final class Commands implements Check {
 
     private static final List<String> SHELLS = List.of("sh", "bash", "ash", "dash", "ksh", "zsh");
 
-    /** Parts of names of other images whose process replaces such marks itself. */
+    /** Parts of the names of other images whose process expands such references itself. */
     private static final List<String> EXPANDERS = List.of(
             "kibana",
             "logstash",
@@ -64,7 +64,7 @@ final class Commands implements Check {
         }
     }
 
-    /** Names with their literal values; something unknown for those that are filled in. */
+    /** Returns the variables with their literal values, or {@code ?} for those with valueFrom. */
     private static Map<String, String> values(MapNode container) {
         Map<String, String> values = new HashMap<>();
         for (MapNode variable : Nodes.maps(container, "env")) {
@@ -120,13 +120,13 @@ final class Commands implements Check {
             int end = text.indexOf('}', at);
             String name = end < 0 ? "" : text.substring(at + 2, end);
             if (names.contains(name)) {
-                workload.report(BRACES, value, at, path, "${" + name + "} is not replaced", "write $(" + name + ")");
+                workload.report(BRACES, value, at, path, "${" + name + "} is not expanded", "write $(" + name + ")");
                 return;
             }
         }
     }
 
-    /** Whether a shell reads the words, or a script that may do so. */
+    /** Whether the command runs a shell, or a script that may run one. */
     private static boolean runsShell(MapNode container) {
         for (String field : List.of("command", "args")) {
             for (Node word : Nodes.items(container, field)) {
@@ -156,13 +156,13 @@ final class Commands implements Check {
                                     + text.substring(Math.max(0, at - 10), Math.min(text.length(), at + 12))
                                             .strip()
                                     + "'",
-                            "write $$$$ for two dollars");
+                            "write $$$$ for two dollar signs");
                 }
             }
         }
     }
 
-    /** Where two dollars stand that are meant as two; before a name or a bracket people mean one. */
+    /** Returns the index of a {@code $$} that is meant literally, or -1. Before a name or a bracket, it is an escape. */
     private static int collapse(String text) {
         for (int at = text.indexOf("$$"); at >= 0; at = text.indexOf("$$", at + 2)) {
             char next = at + 2 < text.length() ? text.charAt(at + 2) : ' ';
@@ -185,7 +185,7 @@ final class Commands implements Check {
                                 HOOK,
                                 word,
                                 Workload.containerName(container) + " lifecycle." + hook,
-                                "$(" + reference + ") is not replaced",
+                                "$(" + reference + ") is not expanded",
                                 "run a shell and write $" + reference);
                     }
                 }

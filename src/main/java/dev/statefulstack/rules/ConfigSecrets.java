@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Passwords, tokens and private keys that a ConfigMap has as plain text. */
+/** Checks for plaintext passwords, tokens and private keys in ConfigMaps. */
 final class ConfigSecrets implements Check {
     private static final Rule IN_ACL = SettingRules.SECRET.as(Severity.WARNING);
 
@@ -51,7 +51,7 @@ final class ConfigSecrets implements Check {
                 boolean isAcl = secret.name().equals(Span.ACL_RULE);
                 String fix = isAcl
                         ? "write #HASH instead of >PASSWORD, with the SHA-256 hash of a long random password"
-                        : "move it into a Secret, and give it to the container as a variable or a mounted file";
+                        : "move it into a Secret, and pass it to the container as a variable or a mounted file";
                 document.report(
                         isAcl ? IN_ACL : AS_TEXT,
                         value,

@@ -11,21 +11,21 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
-/** Data that a member does not find again: it is on no volume, or under a name that changes. */
+/** Checks for data that a member loses on restart: it is not on a volume, or is tied to an address that changes. */
 final class DataPlaces implements Check {
     private static final Rule ELSEWHERE = Rule.warning(
             "data-beside-volume",
-            "what a container writes outside of its volumes is gone with the pod, also after an update",
+            "data that a container writes outside its volumes is lost when the pod is replaced, for example by an update",
             "Kubernetes documentation: volumes; the images' Dockerfiles");
 
     private static final Rule OTHER_CONTAINER = Rule.warning(
             "claim-in-other-container",
-            "what a container writes outside of its volumes is gone with the pod, also after an update",
+            "data that a container writes outside its volumes is lost when the pod is replaced, for example by an update",
             "Kubernetes documentation: volumes; threeport/threeport issue 511");
 
     private static final Rule ADDRESS = Rule.warning(
             "data-named-by-address",
-            "a pod has another address after each start; its data, and the other members, know it by the old one",
+            "a recreated pod gets a new IP address, but its data and the other members still refer to the old one",
             "helm/charts issues 3914 and 7075; apache/pulsar issue 7569");
 
     @Override
@@ -47,7 +47,7 @@ final class DataPlaces implements Check {
         }
     }
 
-    /** Looks for a server without a claim, beside a container with one that serves nobody: a backup, or what reloads files. */
+    /** Detects a PVC that only a container without ports mounts, such as a backup or config-reloader sidecar. */
     private static void container(Workload set) {
         String server = "";
         String other = "";
@@ -65,8 +65,8 @@ final class DataPlaces implements Check {
             set.report(
                     OTHER_CONTAINER,
                     "spec.volumeClaimTemplates",
-                    "only " + other + " has the claim, and " + server + ", which clients reach, has none",
-                    "mount it in " + server + " too, where the server keeps its data");
+                    "only " + other + " mounts the PVC, but " + server + " serves the clients",
+                    "also mount it in " + server + ", at the server's data directory");
         }
     }
 
@@ -82,7 +82,7 @@ final class DataPlaces implements Check {
         String claim = "";
         for (MapNode mount : Nodes.maps(server.container(), "volumeMounts")) {
             String path = Nodes.text(mount, "mountPath") + "/";
-            // A volume at the directory, above it, or for a part of it.
+            // A volume at the directory, at a parent, or at a subdirectory.
             if (directories.stream().anyMatch(each -> (each + "/").startsWith(path) || path.startsWith(each + "/"))) {
                 return;
             }
@@ -97,16 +97,16 @@ final class DataPlaces implements Check {
             server.report(
                     ELSEWHERE,
                     "volumeMounts",
-                    "the server writes to " + String.join(" or ", directories) + ", and the claim is " + claim,
-                    "mount the claim at " + directories.get(0)
+                    "the server writes to " + String.join(" or ", directories) + ", but the PVC is " + claim,
+                    "mount the PVC at " + directories.get(0)
                             + (directories.size() > 1 && data.move() != null
                                     ? " before version " + data.move().since() + ", and at " + directories.get(1)
-                                            + " from then on"
+                                            + " from that version on"
                                     : ""));
         }
     }
 
-    /** Whether a variable, an argument or a file names another directory; one that nobody sees here may do so. */
+    /** Whether a variable, an argument or a file sets another directory. A source that is not in the input may do so. */
     private static boolean isMoved(Server server, ServerFacts.Data data, Inventory all) {
         if (SeparateData.hasUnseenFile(server.set(), all)
                 || !Nodes.items(server.container(), "envFrom").isEmpty()) {
@@ -126,8 +126,8 @@ final class DataPlaces implements Check {
             server.report(
                     ADDRESS,
                     setting.startsWith("-") ? "args" : "env " + setting,
-                    setting + " is made from the pod's address",
-                    "use the pod's name in DNS: $(POD_NAME)."
+                    setting + " is derived from the pod's IP address",
+                    "use the pod's DNS name: $(POD_NAME)."
                             + (server.set().serviceName().isEmpty()
                                     ? "HEADLESS-SERVICE"
                                     : server.set().serviceName())

@@ -8,7 +8,7 @@ import dev.statefulstack.manifest.Inventory;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Two manifests of one object. */
+/** Checks for objects that are defined twice. */
 public final class DuplicateObjects implements Check {
     public static final Rule DUPLICATE = Rule.error(
             "object-duplicate",

@@ -8,14 +8,14 @@ import dev.statefulstack.redact.Redactor;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What can be wrong with environment variables; the sources are files of kubernetes/kubernetes. */
+/** Rules for environment variables. The sources are files of kubernetes/kubernetes. */
 public final class EnvRules {
     public static final Rule NAME = Rule.fatal(
             "env-name-illegal",
-            "the API server refuses it",
+            "the API server rejects the variable name",
             "apimachinery pkg/util/validation/validation.go IsEnvVarName");
 
-    /** What {@link #NAME} wants of names that all versions take. */
+    /** The variable names that all Kubernetes versions accept. */
     private static final String GRAMMAR = "use letters, digits, '_', '-' and '.', not beginning with a digit";
 
     public static final Rule DUPLICATE = Rule.error(
@@ -25,22 +25,22 @@ public final class EnvRules {
 
     public static final Rule BEFORE_DEFINITION = Rule.error(
             "env-ref-before-definition",
-            "Kubernetes replaces only variables that are defined earlier in the list; others stay as literal text",
+            "Kubernetes expands only variables that are defined earlier in the list; other references stay literal",
             "kubernetes/kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables");
 
     public static final Rule UNDEFINED = Rule.error(
             "env-ref-undefined",
-            "Kubernetes does not replace unknown variables, and the server reads the literal text",
+            "Kubernetes does not expand undefined variables, so the server reads the literal reference",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go");
 
     public static final Rule SHELL_SYNTAX = Rule.error(
             "env-shell-syntax-in-ref",
-            "Kubernetes is not a shell: it takes all text between the parentheses for the name of a variable",
+            "Kubernetes is not a shell: it treats everything between the parentheses as the variable name",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go tryReadVariableName");
 
     public static final Rule PASSWORD = Rule.warning(
             "env-password-as-text",
-            "everybody who can read the manifests, or the repository with them, can read the password",
+            "anyone who can read the manifests or their repository can read the password",
             "statefulstack");
 
     public static final Rule ZONE_LABEL = Rule.fatal(
@@ -48,15 +48,15 @@ public final class EnvRules {
             "if a pod lacks the label, the variable is empty, so all members get the same zone",
             "kubernetes/enhancements KEP-4742");
 
-    /** What a shell would take for an operation on a variable's value. */
+    /** The operators of shell parameter expansion. */
     private static final String SHELL_OPERATORS = "#%:/^,[";
 
     private EnvRules() {}
 
     /**
-     * What to type instead of a name that the API server refuses; null where it takes it.
+     * Returns the fix for a name that the API server rejects, or null if the name is valid.
      *
-     * @param version the oldest that the manifests are for; null where nobody says, and then the newest is meant
+     * @param version the oldest target version of Kubernetes; null for the newest
      */
     public static @Nullable String mendName(String name, @Nullable KubernetesVersion version) {
         if (Names.isEnvName(name)) {
@@ -67,23 +67,23 @@ public final class EnvRules {
         }
         return version == null || version.isAtLeast(KubernetesVersion.ANY_ENV_NAME)
                 ? null
-                : GRAMMAR + "; Kubernetes takes this one from " + KubernetesVersion.ANY_ENV_NAME + " on";
+                : GRAMMAR + "; Kubernetes accepts this name from " + KubernetesVersion.ANY_ENV_NAME + " on";
     }
 
-    /** Whether a value is a password, by what everybody calls them. {@code ALLOW_EMPTY_PASSWORD} is none. */
+    /** Whether a value is a password, judging by its name. {@code ALLOW_EMPTY_PASSWORD} is not one. */
     public static boolean isPassword(String name, String value) {
         return Redactor.isCredential(name, value);
     }
 
-    /** Why a reference is not replaced, and what to do about it. */
+    /** Why a reference is not expanded, and the fix. */
     public record Unresolved(Rule rule, String what, String fix) {}
 
     /**
      * Explains a reference whose name is not defined.
      *
-     * @param variable the one whose value holds the reference
-     * @param defined the names that stand earlier
-     * @param all the names that stand anywhere in the list
+     * @param variable the variable whose value contains the reference
+     * @param defined the names that are defined earlier
+     * @param all all names in the list
      */
     public static Unresolved explain(String variable, String reference, Set<String> defined, Set<String> all) {
         String leading = EnvReferences.leadingName(reference);
@@ -92,18 +92,18 @@ public final class EnvRules {
         if (operator && defined.contains(leading)) {
             return new Unresolved(
                     SHELL_SYNTAX,
-                    variable + " holds $(" + reference + "), which is shell syntax",
+                    variable + " contains $(" + reference + "), which is shell syntax",
                     "write $(" + leading + "), or compute the value in a shell: command [sh, -c, ...]");
         }
         if (all.contains(reference)) {
             return new Unresolved(
                     BEFORE_DEFINITION,
-                    variable + " holds $(" + reference + "), which is defined later",
+                    variable + " refers to $(" + reference + "), which is defined later",
                     "define " + reference + " before " + variable);
         }
         return new Unresolved(
                 UNDEFINED,
-                variable + " holds $(" + reference + "), which is defined nowhere",
+                variable + " refers to $(" + reference + "), which is not defined",
                 "define " + reference + " first, or write $$(" + reference + ") for the literal text");
     }
 }

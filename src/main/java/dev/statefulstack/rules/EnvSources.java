@@ -12,15 +12,15 @@ import dev.statefulstack.tree.Node;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where variables get their values from. */
+/** Checks the valueFrom sources of environment variables. */
 final class EnvSources implements Check {
     private static final Rule FIELD = Rule.error(
             "env-field-ref-unsupported",
-            "the API server refuses the pod: variables can read only a few fields",
+            "the API server rejects the pod: the downward API exposes only a few fields as variables",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validEnvDownwardAPIFieldPathExpressions");
     private static final Rule BOTH = Rule.error(
             "env-value-and-source",
-            "the API server refuses the pod: a variable has either a value or a source",
+            "the API server rejects the pod: a variable has either value or one valueFrom source",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateEnvVarValueFrom");
     private static final Rule KEY_MISSING = Rule.error(
             "env-source-key-missing",
@@ -28,7 +28,7 @@ final class EnvSources implements Check {
             "kubernetes/kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables");
     private static final Rule POD_INDEX = Rule.error(
             "env-pod-index-unavailable",
-            "if a pod lacks the label, the variable is empty, so all members get the same number",
+            "if a pod lacks the label, the variable is empty, so all members get the same index",
             "kubernetes/enhancements KEP-4017");
 
     private static final String INDEX = "metadata.labels['apps.kubernetes.io/pod-index']";
@@ -88,7 +88,7 @@ final class EnvSources implements Check {
                         field,
                         path,
                         "Kubernetes " + version + " does not set the label apps.kubernetes.io/pod-index",
-                        "take the number from the pod's name in a shell: ${HOSTNAME##*-}");
+                        "derive the ordinal from the pod name in a shell: ${HOSTNAME##*-}");
             }
         }
         key("ConfigMap", Nodes.find(source, "configMapKeyRef"), workload, path, all);
@@ -116,7 +116,7 @@ final class EnvSources implements Check {
                 return;
             }
         }
-        // Some objects are filled in by controllers, and stand here empty.
+        // Some objects are empty in the manifest, and a controller fills them.
         if (source.root().get("data") == null && source.root().get("stringData") == null) {
             return;
         }

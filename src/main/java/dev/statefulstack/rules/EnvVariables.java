@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Environment variables of every container. */
+/** Checks the environment variables of every container. */
 final class EnvVariables implements Check {
     @Override
     public List<Rule> rules() {
@@ -43,7 +43,7 @@ final class EnvVariables implements Check {
     private static void check(Workload workload, MapNode container, @Nullable KubernetesVersion version) {
         Document document = workload.document();
         List<MapNode> variables = Nodes.maps(container, "env");
-        // envFrom brings names that cannot be seen here.
+        // envFrom adds names that are not visible here.
         boolean open = !Nodes.items(container, "envFrom").isEmpty();
         Set<String> all = new HashSet<>();
         for (MapNode variable : variables) {
@@ -61,13 +61,13 @@ final class EnvVariables implements Check {
                         fix);
             }
             String value = Nodes.text(variable, "value");
-            // Stacks look at what their users typed.
+            // Stacks report this themselves, at the user's call.
             if (document.isFromFile() && EnvRules.isPassword(name, value)) {
                 document.report(
                         EnvRules.PASSWORD,
                         path(container, name),
                         "the value of " + name + " is a password",
-                        "take it from a Secret: valueFrom.secretKeyRef");
+                        "read it from a Secret: valueFrom.secretKeyRef");
             }
             if (!open && value.indexOf('$') >= 0) {
                 for (EnvRules.Unresolved unresolved : unresolved(name, value, defined, all)) {
@@ -83,7 +83,7 @@ final class EnvVariables implements Check {
                     }
                 }
             }
-            // Who appends to the earlier value does not hide it.
+            // A variable that extends its earlier value does not shadow it.
             if (!defined.add(name) && !EnvReferences.in(value).contains(name)) {
                 document.report(
                         document.isFromFile() ? EnvRules.DUPLICATE.as(Severity.WARNING) : EnvRules.DUPLICATE,
@@ -95,12 +95,12 @@ final class EnvVariables implements Check {
         }
     }
 
-    /** Other people's pods may get variables by webhooks, which nobody sees here. */
+    /** Admission webhooks may inject variables into third-party pods. */
     private static Rule severity(Rule rule, Document document) {
         return rule.id().equals(EnvRules.UNDEFINED.id()) && document.isFromFile() ? rule.as(Severity.WARNING) : rule;
     }
 
-    /** Kubernetes adds variables for Services, and texts hold patterns and commands that are meant as they are. */
+    /** Kubernetes injects variables for Services, and values may contain patterns or commands that are meant literally. */
     private static boolean isMaybeFromElsewhere(Rule rule, String value, Workload workload) {
         if (!rule.id().equals(EnvRules.UNDEFINED.id())) {
             return false;

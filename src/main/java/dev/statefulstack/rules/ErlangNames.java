@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Whether pods of a set give themselves names such as {@code rabbit@$(POD_NAME).rabbitmq-headless.production.svc...}.
- * Nodes of Erlang, RabbitMQ among them, call each other by these names, so no list of members shows that they do.
+ * Detects whether the pods of a StatefulSet have Erlang node names such as {@code rabbit@$(POD_NAME).rabbitmq-headless}.
+ * Erlang nodes, including RabbitMQ's, connect to each other by these names, even without a peer list.
  */
 final class ErlangNames {
     private ErlangNames() {}

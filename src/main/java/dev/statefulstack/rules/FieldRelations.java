@@ -19,26 +19,26 @@ import java.util.StringTokenizer;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Fields that the API server takes alone, and not beside each other: {@code relations.txt} says how each line is read. */
+/** Checks constraints between fields, such as mutually exclusive ones. {@code relations.txt} lists them and their syntax. */
 final class FieldRelations {
     static final Rule CONFLICT = Rule.error(
             "fields-conflict",
-            "the API server refuses the object",
+            "the API server rejects the object",
             "kubernetes/kubernetes pkg/apis/*/validation/validation.go");
 
-    /** Read by the first who asks. */
+    /** Loaded on first use. */
     private static final class Holder {
         static final Map<String, List<Relation>> BY_TYPE = read();
     }
 
-    /** One line. */
+    /** One line of {@code relations.txt}. */
     private record Relation(String kind, List<Term> left, List<Term> right) {}
 
     /**
      * A field, or one of its values.
      *
      * @param value empty for any
-     * @param otherwise what it is where it is left out
+     * @param otherwise the default value
      */
     private record Term(String name, List<String> path, String value, String otherwise) {
         static Term parse(String text) {
@@ -52,7 +52,7 @@ final class FieldRelations {
                     bracket > 0 ? text.substring(bracket + 1, text.length() - 1) : "");
         }
 
-        /** What stands there; null where nothing does, or another value. */
+        /** Returns the field's value, or null if it is absent or differs from {@link #value}. */
         @Nullable
         Node in(MapNode map) {
             return in(map, 0);
@@ -76,7 +76,7 @@ final class FieldRelations {
             return there && (value.isEmpty() || isValue(Nodes.text(at))) ? at : null;
         }
 
-        /** KEY stands for any text. */
+        /** KEY is a wildcard. */
         boolean isLike(String text) {
             int key = name.indexOf("KEY");
             return key < 0
@@ -84,7 +84,7 @@ final class FieldRelations {
                     : text.startsWith(name.substring(0, key)) && text.endsWith(name.substring(key + 3));
         }
 
-        /** No pods are none, as a number and as a share. */
+        /** {@code 0%} equals {@code 0}. */
         private boolean isValue(String text) {
             return value.equals(text) || (value.equals("0") && text.equals("0%"));
         }
@@ -120,7 +120,7 @@ final class FieldRelations {
         }
     }
 
-    /** A patch leaves out what the object has already. */
+    /** A patch omits fields that the object already has. */
     private static boolean holdsForPatches(Relation relation) {
         return switch (relation.kind()) {
             case "among" -> false;
@@ -150,7 +150,7 @@ final class FieldRelations {
                 List<Term> found = there(right, map);
                 if (found.size() != 1) {
                     return found.isEmpty()
-                            ? new Problem("there is none of " + joined(right), "add one of them")
+                            ? new Problem("none of " + joined(right) + " is set", "add one of them")
                             : new Problem(joined(found) + " are both set", "keep one of them");
                 }
             }
@@ -163,15 +163,15 @@ final class FieldRelations {
                 boolean emptyIsEnough = relation.kind().equals("needs-field");
                 if ((there != null || first.name().equals("any")) && lacks(right, map, emptyIsEnough)) {
                     return first.name().equals("any")
-                            ? new Problem("there is none of " + joined(right), "add one of them")
+                            ? new Problem("none of " + joined(right) + " is set", "add one of them")
                             : new Problem(
                                     first + " is set without " + joined(right, " or "),
-                                    "add " + right.get(0) + ", or leave " + first.name() + " out");
+                                    "add " + right.get(0) + ", or remove " + first.name());
                 }
             }
             case "only" -> {
                 if (there != null && right.isEmpty()) {
-                    return new Problem(first.name() + " is not allowed here", "leave it out");
+                    return new Problem(first.name() + " is not allowed here", "remove it");
                 }
                 String text = there == null ? "" : Nodes.text(there);
                 if (there != null && !isLikeAny(right, text)) {
@@ -188,7 +188,7 @@ final class FieldRelations {
                 for (Node one : Nodes.all(map, first.name())) {
                     if (!names.contains(Nodes.text(one))) {
                         return new Problem(
-                                first.name() + " is '" + Nodes.text(one) + "', which is not there",
+                                first.name() + " is '" + Nodes.text(one) + "', which is not defined",
                                 names.isEmpty()
                                         ? "add it to " + right.get(0).name()
                                         : "use " + String.join(" or ", names));
@@ -269,7 +269,7 @@ final class FieldRelations {
         return joined.toString();
     }
 
-    /** Devices and the like cannot be shared, so what is requested is also the limit. */
+    /** Extended resources cannot be overcommitted, so the request must equal the limit. */
     private static void resources(Document document, MapNode map, Object way) {
         for (String list : List.of("limits", "requests")) {
             if (!(map.get(list) instanceof MapNode amounts)) {
@@ -283,7 +283,7 @@ final class FieldRelations {
                             CONFLICT,
                             entry.key(),
                             way.toString(),
-                            "'" + name + "' is not one of Kubernetes' own resources",
+                            "'" + name + "' is not a standard resource name",
                             "use " + Format.RESOURCE.description());
                 } else if (device
                         && list.equals("requests")
@@ -292,7 +292,7 @@ final class FieldRelations {
                             CONFLICT,
                             entry.value(),
                             way.toString(),
-                            "the limit of " + name + " is not the request " + Nodes.text(entry.value()),
+                            "the limit of " + name + " differs from the request " + Nodes.text(entry.value()),
                             "set the limit and the request to the same quantity");
                 }
             }
@@ -300,7 +300,7 @@ final class FieldRelations {
     }
 
     private static boolean isSame(String request, String limit) {
-        // What is no amount is another finding.
+        // Another rule reports an invalid quantity.
         return Quantities.parse(request) == null || Quantities.isEqual(request, limit);
     }
 
@@ -314,8 +314,8 @@ final class FieldRelations {
                             port,
                             way.toString(),
                             "hostPort is " + host + " and containerPort " + Nodes.text(port, "containerPort")
-                                    + ", while the pod uses the node's network",
-                            "leave hostPort out");
+                                    + ", but the pod uses hostNetwork",
+                            "remove hostPort");
                 }
             }
         }

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which values the API server takes in which field. {@code fields.txt} holds its own answers: a type begins a line, and
- * its fields follow with what is known of each.
+ * The values that the API server accepts in each field. {@code fields.txt} is generated from its validation code: a type
+ * starts a line, and its fields follow with their constraints.
  *
  * <pre>
  * Container
@@ -24,18 +24,18 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class FieldTable {
-    /** Read by the first who asks. */
+    /** Loaded on first use. */
     private static final class Holder {
         static final FieldTable TABLE = new FieldTable(Texts.of("rules/fields.txt"), Texts.of("rules/more-fields.txt"));
     }
 
     /**
-     * What is known of one field, and of each item where it is a list or a map.
+     * The constraints of one field. For a list or a map, they apply to each item.
      *
-     * @param type of the map that stands there; empty where nothing is known of its fields
-     * @param unique fields in which items of the list have to differ; {@code item} stands for the item itself
-     * @param words all texts that may stand there; empty where there are others
-     * @param format of the texts that may stand there
+     * @param type of the nested object; empty if its fields are unknown
+     * @param unique fields that must be unique within the list; {@code item} means the item itself
+     * @param words the enumerated values; empty if the field is not an enumeration
+     * @param format of string values
      * @param keys format of the map's keys
      */
     record Field(
@@ -53,12 +53,12 @@ final class FieldTable {
     /**
      * What {@code more-fields.txt} adds to a type, or to those of its objects where a field has a value.
      *
-     * @param field empty where it holds for all
+     * @param field empty if it applies to all objects of the type
      * @param fields their names may be paths
      */
     record Addition(String field, String value, Map<String, Field> fields) {}
 
-    /** The lines of each type: a stack has objects of a few of them, and each start pays for what is read. */
+    /** The unparsed lines of each type. A stack uses few types, and parsing all would slow down every start. */
     private final Map<String, String> lines;
 
     private final Map<String, Map<String, Field>> types = new ConcurrentHashMap<>();
@@ -73,7 +73,7 @@ final class FieldTable {
         }
     }
 
-    /** The indented lines below each one that is not. */
+    /** Maps each unindented line to the indented lines below it. */
     private static Map<String, String> linesOfTypes(String text) {
         Map<String, String> types = new LinkedHashMap<>();
         int at = 0;

@@ -18,20 +18,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the API server takes the value of each field, and fields beside each other. */
+/** Checks that the API server accepts each field's value, and the combination of fields. */
 final class FieldValues implements Check {
     private static final Rule ILLEGAL = Rule.error(
             "value-illegal",
-            "the API server refuses the object",
-            "answers of the API server's own code, field by field");
+            "the API server rejects the object",
+            "the API server's validation code, probed field by field");
     private static final Rule REPEATED = Rule.error(
             "item-duplicate",
-            "the API server refuses the object",
-            "answers of the API server's own code, field by field");
+            "the API server rejects the object",
+            "the API server's validation code, probed field by field");
 
     private static final int MOST_SHOWN = 40;
 
-    /** Where a value stands. Its text is made only for findings. */
+    /** The path of a value. It is formatted only for findings. */
     private record Way(@Nullable Way before, String step) {
         @Override
         public String toString() {
@@ -55,7 +55,7 @@ final class FieldValues implements Check {
             Map<String, Field> fields = table.fields(type);
             if (!fields.isEmpty()) {
                 new Look(document, table, RequiredFields.isWhole(document)).object(document.root(), type, fields, null);
-                // The API server makes up names of limits, and templates for other programs are pods without a name.
+                // The API server generates names for LimitRanges, and pod templates for other tools have no name.
                 if (!document.kind().equals("LimitRange") && !document.kind().equals("Pod")) {
                     FieldRelations.check(document, document.root(), "object", true, "");
                 }
@@ -164,10 +164,10 @@ final class FieldValues implements Check {
                                     : "use " + field.most() + " or less");
                 }
             } else if (value.kind() != Kind.STRING) {
-                return; // Another type is another finding.
+                return; // Another rule reports a wrong type.
             } else if (text.isEmpty()) {
                 if (!field.mayBeEmpty()) {
-                    illegal(value, way, field.name() + " is empty", "leave it out, or give it a value");
+                    illegal(value, way, field.name() + " is empty", "remove it, or set a value");
                 }
             } else if (!field.words().isEmpty()) {
                 if (!field.words().contains(text)) {
@@ -176,7 +176,7 @@ final class FieldValues implements Check {
                             value,
                             way,
                             field.name() + " is '" + shortened(text) + "'; allowed: " + joined(field.words()),
-                            near.isEmpty() ? "use one that is allowed" : "write " + near);
+                            near.isEmpty() ? "use one of the allowed values" : "write " + near);
                 }
             } else if (field.format() != null && !field.format().accepts(text)) {
                 illegal(
@@ -210,7 +210,7 @@ final class FieldValues implements Check {
         }
     }
 
-    /** A whole number; one that is too large for any field is the largest. */
+    /** Parses an integer, and clamps it to the range of a long. */
     static long number(String text) {
         try {
             return Long.parseLong(text);

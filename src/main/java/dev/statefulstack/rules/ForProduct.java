@@ -15,21 +15,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A product's checks for manifests of unknown origin: they see only what is surely of the product, and one release in one
- * namespace of one folder at a time, because a run may hold several clusters.
+ * Runs one system's checks on third-party manifests. They see only that system's workloads, and one release in one
+ * namespace of one directory at a time, because the input may contain several clusters of the system.
  */
 public final class ForProduct implements Check {
-    /** What charts tell their releases apart by. Source: Kubernetes documentation, recommended labels. */
+    /** The label that identifies a chart's release. Source: Kubernetes documentation, recommended labels. */
     private static final String INSTANCE = "app.kubernetes.io/instance";
 
     private final Predicate<MapNode> recognised;
     private final Supplier<List<Check>> checks;
 
     /**
-     * Makes a product's checks fit for anybody's YAML.
+     * Wraps the checks of a system.
      *
-     * @param recognised whether a container runs the product, with an image that the checks know
-     * @param checks made only when they are needed, since each start pays for loading them
+     * @param recognised whether a container runs the system, from an image that the checks support
+     * @param checks created on demand, because loading them slows down startup
      */
     public ForProduct(Predicate<MapNode> recognised, Supplier<List<Check>> checks) {
         this.recognised = recognised;

@@ -5,16 +5,16 @@ import dev.statefulstack.plan.Quantities;
 import java.math.BigDecimal;
 import java.util.Base64;
 
-/** Forms of texts that the API server wants in many fields. */
+/** String formats that the API server requires in many fields. */
 enum Format {
-    PORT_NAME("port-name", "at most 15 lower-case letters, digits and dashes, one letter at least"),
-    LABEL("dns-label", "at most 63 lower-case letters, digits and dashes, with no dash at an end"),
+    PORT_NAME("port-name", "at most 15 lower-case letters, digits and dashes, with at least one letter"),
+    LABEL("dns-label", "at most 63 lower-case letters, digits and dashes, with a letter or digit at both ends"),
     SUBDOMAIN("dns-name", "lower-case letters, digits, dashes and dots, with a letter or digit at both ends"),
     LABEL_VALUE("label-value", "at most 63 letters, digits and -_. with a letter or digit at both ends"),
-    KEY("key", "letters, digits and -_. with a letter or digit at both ends, and a domain before a slash if you like"),
+    KEY("key", "letters, digits and -_. with a letter or digit at both ends, and an optional domain and slash as prefix"),
     DOMAIN_KEY("domain-key", "a domain, a slash and a name, such as example.com/name"),
     DATA_KEY("data-key", "letters, digits and -_."),
-    SEGMENT("path-segment", "a text without / and %"),
+    SEGMENT("path-segment", "a string without / and %"),
     INNER_PATH("path-inside", "a path that does not begin with / and has no .."),
     NO_STEP_BACK("path-without-steps-back", "a path without .."),
     ABSOLUTE_PATH("absolute-path", "a path that begins with /"),
@@ -24,8 +24,8 @@ enum Format {
     DOMAIN_PATH("domain-path", "a domain, a slash and a name, such as example.com/name"),
     GROUP_VERSION("group-and-version", "a group and a version, such as apps/v1"),
     SCHEDULE("schedule", "five fields, such as 0 3 * * *, or a name such as @daily"),
-    SYSCTL("sysctl", "a setting of the kernel, such as net.core.somaxconn"),
-    RESOURCE("resource", "cpu, memory or ephemeral-storage, or the full name of a device, such as example.com/gpu"),
+    SYSCTL("sysctl", "a kernel parameter, such as net.core.somaxconn"),
+    RESOURCE("resource", "cpu, memory or ephemeral-storage, or an extended resource, such as example.com/gpu"),
     ISCSI_NAME("iscsi-name", "a name such as iqn.2001-04.com.example:disk1"),
     AMOUNT("amount", "a quantity, such as 500m, 2 or 4Gi"),
     SIGNED_AMOUNT("signed-amount", "a quantity, such as 500m, 2 or 4Gi"),
@@ -34,8 +34,8 @@ enum Format {
     CLUSTER_ADDRESS("ip-address-or-none", "None or an IP address"),
     HEADER("header", "letters, digits and dashes"),
     ADDRESS("ip-address", "an IP address, such as 10.0.0.1"),
-    NETWORK("ip-network", "a network, such as 10.0.0.0/16"),
-    PERCENT("percent", "a whole number, or a share such as 50%");
+    NETWORK("ip-network", "a CIDR block, such as 10.0.0.0/16"),
+    PERCENT("percent", "an integer, or a percentage such as 50%");
 
     private final String id;
     private final String description;
@@ -45,12 +45,12 @@ enum Format {
         this.description = description;
     }
 
-    /** As it stands in the table. */
+    /** The name in {@code fields.txt}. */
     String id() {
         return id;
     }
 
-    /** What a text has to be, for messages. */
+    /** Describes the format, for messages. */
     String description() {
         return description;
     }
@@ -82,7 +82,7 @@ enum Format {
             case SIGNED_AMOUNT -> Quantities.parse(text) != null;
             case BASE64 -> isBase64(text);
             case CLUSTER_ADDRESS ->
-                text.equalsIgnoreCase("None") || isAddress(text); // ServiceWiring looks at the spelling.
+                text.equalsIgnoreCase("None") || isAddress(text); // Another rule checks the case.
             case HEADER -> isHeader(text);
             case ADDRESS -> isAddress(text);
             case NETWORK -> isNetwork(text);
@@ -94,7 +94,7 @@ enum Format {
         return ("/" + path + "/").contains("/../");
     }
 
-    /** Whether it is a resource of Kubernetes' own that containers have. */
+    /** Whether it is a standard container resource. */
     static boolean isOwnResource(String name) {
         return name.equals("cpu")
                 || name.equals("memory")
@@ -107,7 +107,7 @@ enum Format {
         return amount != null && amount.signum() >= 0;
     }
 
-    /** Of search paths and external names: with underscores, and with a dot at the end. */
+    /** DNS search domains and external names may contain underscores, and end with a dot. */
     private static boolean isDomain(String text) {
         String bare = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
         return text.equals(".") || Names.isSubdomain(bare.replace('_', 'x'));
@@ -135,7 +135,7 @@ enum Format {
         return true;
     }
 
-    /** Go skips ends of lines. */
+    /** Go's decoder ignores line breaks. */
     private static boolean isBase64(String text) {
         String bare = text.replace("\n", "").replace("\r", "");
         try {
@@ -145,7 +145,7 @@ enum Format {
         }
     }
 
-    /** Four numbers, or anything with colons: nobody misspells the rest. */
+    /** Validates IPv4 addresses fully, and IPv6 addresses only by their characters. */
     private static boolean isAddress(String text) {
         if (text.indexOf(':') >= 0) {
             for (int i = 0; i < text.length(); i++) {

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringTokenizer;
 
-/** Environment variables that tell gRPC clients what to dial. */
+/** Checks gRPC targets in environment variables. */
 final class GrpcTargets implements Check {
     private static final Rule SCHEME = Rule.warning(
             "grpc-target-scheme",
-            "some clients then ask the operating system for one address, and send all calls to that pod",
+            "without dns:///, some clients resolve only one address, and send all calls to that pod",
             "grpc/grpc-go resolver/resolver.go; issues 5009 and 5621");
     private static final Rule CLUSTER_IP = Rule.info(
             "grpc-client-through-cluster-ip",
-            "a client keeps one connection to an address, so all its calls reach the same pod",
+            "a gRPC client keeps one connection per address, so all its calls reach the same pod",
             "knative/serving issue 14011; coredns/coredns issue 2815");
 
     @Override

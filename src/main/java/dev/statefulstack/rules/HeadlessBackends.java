@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.manifest.Check;
@@ -16,16 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Deployments behind headless Services, whose clients choose among the addresses that DNS answers. */
+/** Checks Deployments behind headless Services, whose clients balance load over the DNS records. */
 final class HeadlessBackends implements Check {
     private static final Rule NOT_READY = Rule.error(
             "headless-deploy-publishes-not-ready",
-            "clients are sent to pods that are not ready or are stopping; only members that look each other up"
+            "clients are sent to pods that are unready or terminating; only members that must discover each other"
                     + " before they are ready need this",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go podToEndpoint");
     private static final Rule HOSTNAME = Rule.warning(
             "headless-deploy-hostname-set",
-            "all pods get the same name, so it identifies none of them",
+            "all pods get the same hostname, so it identifies none of them",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go ShouldSetHostname");
     private static final Rule FOREIGN = ServiceRules.FOREIGN;
     private static final Rule MESH = Rule.info(
@@ -34,13 +35,13 @@ final class HeadlessBackends implements Check {
             "emissary-ingress/emissary issue 4197");
     private static final Rule MIN_READY = Rule.warning(
             "grpc-min-ready-too-short",
-            "a client asks DNS at most once in 30 seconds: if all pods are replaced within that time, it knows only"
-                    + " dead addresses",
+            "a client re-resolves DNS at most every 30 seconds: if all pods are replaced within that time, it has only"
+                    + " stale addresses",
             "grpc/grpc-go internal/resolver/dns/dns_resolver.go MinResolutionInterval; issue 6990");
     private static final Rule PRE_STOP = Rule.warning(
             "grpc-prestop-too-short",
-            "clients that lose their connection ask DNS once, and then not again for 30 seconds, so the pod's"
-                    + " address must be gone from DNS before the pod stops; running calls need some more seconds",
+            "a client that loses its connection re-resolves DNS once, and then not for 30 seconds, so the pod's address"
+                    + " must leave DNS before the pod stops; in-flight calls need a few more seconds",
             "grpc/grpc-go MinResolutionInterval; grpc/grpc-java issue 8574");
     private static final Rule ALL_AT_ONCE = Rule.warning(
             "grpc-max-unavailable-all",
@@ -49,10 +50,10 @@ final class HeadlessBackends implements Check {
 
     private static final int RESOLUTION_INTERVAL = 30;
 
-    /** With more pods than this a rollout outlasts the interval by itself. */
+    /** With more pods than this, a rollout takes longer than the interval anyway. */
     private static final int FEW = 4;
 
-    /** Seconds for calls that are under way. */
+    /** Seconds for in-flight calls. */
     private static final int CALLS = 10;
 
     private static final List<String> INJECTED =
@@ -99,7 +100,7 @@ final class HeadlessBackends implements Check {
                     weighed(NOT_READY, service, all),
                     "spec.publishNotReadyAddresses",
                     "the Service publishes pods of " + deployments.get(0).document() + " that are not ready",
-                    "leave it out");
+                    "remove the field");
         }
         for (Workload deployment : deployments) {
             check(deployment);
@@ -109,7 +110,7 @@ final class HeadlessBackends implements Check {
         }
     }
 
-    /** Whether each has one pod with a name of its own under the Service. */
+    /** Whether each Deployment has a single pod with its own DNS name under the Service. */
     private static boolean haveNames(List<Workload> deployments, ServiceDocument service) {
         for (Workload deployment : deployments) {
             if (!hasName(deployment) || !Nodes.text(deployment.pod("subdomain")).equals(service.name())) {
@@ -126,8 +127,8 @@ final class HeadlessBackends implements Check {
     }
 
     /**
-     * In other people's manifests the pods may be members that look each other up, or clients may ask DNS more often than
-     * those of gRPC. Only who is told to balance calls by DNS shows that the rule holds.
+     * Lowers the severity for third-party manifests: the pods may be members that discover each other, or clients may
+     * re-resolve more often than gRPC does. Only a {@code dns:///} target proves that the rule applies.
      */
     private static Rule weighed(Rule rule, ServiceDocument service, Inventory all) {
         if (!service.document().isFromFile()) {
@@ -148,7 +149,7 @@ final class HeadlessBackends implements Check {
         for (String field : List.of("hostname", "subdomain")) {
             String value = Nodes.text(pod, "spec", "template", "spec", field);
             if (!value.isEmpty() && !hasName(deployment)) {
-                deployment.report(HOSTNAME, field, field + " is " + value, "leave it out");
+                deployment.report(HOSTNAME, field, field + " is " + value, "remove the field");
             }
         }
         for (String source : List.of("labels", "annotations")) {
@@ -161,8 +162,8 @@ final class HeadlessBackends implements Check {
                             .report(
                                     MESH,
                                     source + " " + key,
-                                    "a mesh's proxy is injected",
-                                    "let clients use the Service with an address of its own");
+                                    "a service mesh sidecar is injected",
+                                    "point clients at a Service with a cluster IP");
                 }
             }
         }
@@ -175,7 +176,8 @@ final class HeadlessBackends implements Check {
             document.report(
                     weighed(MIN_READY, service, all),
                     "spec.minReadySeconds",
-                    "minReadySeconds is " + minReady + ", and the Deployment has " + deployment.replicas() + " pods",
+                    "minReadySeconds is " + minReady + ", and the Deployment has "
+                            + Counts.of(deployment.replicas(), "pod"),
                     "use " + RESOLUTION_INTERVAL + " or more");
         }
         String unavailable = Nodes.text(document.root(), "spec", "strategy", "rollingUpdate", "maxUnavailable");
@@ -186,7 +188,10 @@ final class HeadlessBackends implements Check {
             document.report(
                     weighed(ALL_AT_ONCE, service, all),
                     "spec.strategy",
-                    "a rollout may take all " + deployment.replicas() + " pods at once",
+                    "a rollout may stop "
+                            + (deployment.replicas() == 1
+                                    ? "the only pod"
+                                    : "all " + deployment.replicas() + " pods at once"),
                     "use RollingUpdate with maxUnavailable: 0");
         }
         preStop(deployment, weighed(PRE_STOP, service, all));
@@ -203,18 +208,18 @@ final class HeadlessBackends implements Check {
             document.report(
                     rule,
                     "lifecycle.preStop",
-                    "no container waits before it stops",
-                    "let preStop sleep for 40 seconds, or 15 where DNS keeps names for 5");
+                    "no container has a preStop sleep",
+                    "add a preStop sleep of 40 seconds, or of 15 if the DNS TTL is 5 seconds");
         } else if (longest + CALLS > grace) {
             document.report(
                     rule,
                     "lifecycle.preStop",
-                    "preStop waits " + longest + " seconds, and the pod is killed after " + grace,
-                    "use a grace of " + (longest + CALLS) + " seconds or more");
+                    "preStop waits " + Counts.of(longest, "second") + ", and the pod is killed after " + grace,
+                    "set terminationGracePeriodSeconds to " + (longest + CALLS) + " or more");
         }
     }
 
-    /** Seconds that a container waits before it stops; 0 where it doesn't, or does something else. */
+    /** Returns the seconds of the preStop sleep, or 0 if the hook is absent or does something else. */
     private static int sleep(MapNode container) {
         int seconds = Nodes.integer(container, 0, "lifecycle", "preStop", "sleep", "seconds");
         List<Node> command = Nodes.items(container, "lifecycle", "preStop", "exec", "command");

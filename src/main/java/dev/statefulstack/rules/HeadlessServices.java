@@ -9,7 +9,7 @@ import dev.statefulstack.manifest.ServiceDocument;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
-/** What a headless Service says that has no effect, or another one than it seems. */
+/** Checks for fields that have no effect, or an unexpected one, on a headless Service. */
 final class HeadlessServices implements Check {
     private static final String SERVICE =
             "kubernetes/kubernetes pkg/api/service/warnings.go; kubernetes/api core/v1/types.go";
@@ -21,7 +21,7 @@ final class HeadlessServices implements Check {
             SERVICE);
     private static final Rule IGNORED = Rule.info(
             "headless-ignored-field",
-            "a headless Service has no proxy that could apply this: clients get all addresses",
+            "traffic to a headless Service bypasses kube-proxy, so the field has no effect: clients get all addresses",
             SERVICE);
     private static final Rule APP_PROTOCOL =
             Rule.info("grpc-appprotocol-missing", "service meshes and gateways treat the port as plain TCP", SERVICE);
@@ -46,21 +46,21 @@ final class HeadlessServices implements Check {
         Document document = service.document();
         for (String field : WITHOUT_EFFECT) {
             String value = Nodes.text(document.root(), "spec", field);
-            // The API server writes these two itself.
+            // The API server sets these two values as defaults.
             if (!value.isEmpty() && !value.equals("None") && !value.equals("Cluster")) {
-                document.report(IGNORED, "spec." + field, field + " is " + value, "leave it out");
+                document.report(IGNORED, "spec." + field, field + " is " + value, "remove the field");
             }
         }
         for (MapNode port : service.ports()) {
             String name = Nodes.text(port, "name");
             int number = Nodes.integer(port, -1, "port");
             int target = Nodes.integer(port, number, "targetPort");
-            // A port without a number has a finding of its own.
+            // Another rule reports a port without a number.
             if (number >= 0 && target != number) {
                 document.report(
                         PORT,
                         "spec.ports " + name,
-                        "the port is " + number + " and the container's is " + target,
+                        "port is " + number + ", but targetPort is " + target,
                         "use the port that the container listens on for both");
             }
             if (name.equals("grpc") && Nodes.text(port, "appProtocol").isEmpty()) {

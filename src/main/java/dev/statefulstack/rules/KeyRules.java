@@ -6,7 +6,7 @@ import dev.statefulstack.check.Rule;
 public final class KeyRules {
     public static final Rule DUPLICATE = Rule.warning(
             "yaml-duplicate-key",
-            "kubectl silently uses the last one, and strict parsers refuse the file",
+            "kubectl silently uses the last one, and strict parsers reject the file",
             "sigs.k8s.io/yaml goyaml.v2/decode.go");
 
     private KeyRules() {}

@@ -23,11 +23,11 @@ final class Kinds implements Check {
     private static final String SOURCE = "kubernetes/kubernetes api/discovery";
 
     private static final Rule MISSPELT =
-            Rule.error("kind-misspelt", "the API server refuses the object: 'no matches for kind'", SOURCE);
+            Rule.error("kind-misspelt", "the API server rejects the object: 'no matches for kind'", SOURCE);
 
     private static final Rule UNKNOWN = Rule.warning(
             "kind-unknown",
-            "unless the cluster is of a version or a distribution that has the type, the API server refuses the object",
+            "the API server rejects the object, unless the cluster's version or distribution has the type",
             SOURCE);
 
     private static final class Known {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** ServiceMonitors, against the Services that they select. */
+/** Checks ServiceMonitors against the Services that they select. */
 final class MonitorRules implements Check {
     private static final String SOURCE = "prometheus-operator pkg/prometheus/promcfg.go generateServiceMonitorConfig";
     private static final Rule NOTHING = Rule.warning(
@@ -43,7 +43,7 @@ final class MonitorRules implements Check {
         for (Document monitor : all.forPrometheus()) {
             // Without a selector it is a patch.
             if (monitor.kind().equals("ServiceMonitor") && Nodes.find(monitor.root(), "spec", "selector") != null) {
-                // Those with its rarest label, so that a fleet does not cost the square of its size.
+                // Only Services with the selector's rarest label are candidates, to avoid quadratic time.
                 List<ServiceDocument> candidates = all.services();
                 for (Map.Entry<String, String> label : wanted(monitor).entrySet()) {
                     List<ServiceDocument> some =
@@ -73,14 +73,14 @@ final class MonitorRules implements Check {
             monitor.report(
                     NOTHING,
                     "spec.selector",
-                    elsewhere.document() + " has the labels, and the monitor does not look into its namespace",
+                    elsewhere.document() + " has the labels, but the ServiceMonitor does not select its namespace",
                     "add " + elsewhere.document().namespace() + " to spec.namespaceSelector.matchNames");
         } else {
             idle(monitor, all);
         }
     }
 
-    /** Its Service may come from a chart or an operator: it is a warning only where one here is most likely meant. */
+    /** Its Service may come from a chart or an operator, so it is a warning only if a Service here nearly matches. */
     private static void idle(Document monitor, Inventory all) {
         Map<String, String> wanted = wanted(monitor);
         boolean seesServices = false;
@@ -97,7 +97,7 @@ final class MonitorRules implements Check {
                         "spec.selector",
                         "the selector requires " + Selectors.unmet(monitor, labels(service)) + ", and "
                                 + service.document() + " has the labels " + labels(service),
-                        "use the same labels here and in metadata.labels of the Service; those of its pods do not count");
+                        "use the same labels here and in the Service's metadata.labels; pod labels do not count");
                 return;
             }
         }
@@ -105,8 +105,8 @@ final class MonitorRules implements Check {
             monitor.report(
                     NOTHING.as(Severity.INFO),
                     "spec.selector",
-                    "no Service here has the labels of the selector",
-                    "use those in metadata.labels of the Service that it is for");
+                    "no Service in these manifests matches the selector",
+                    "use the metadata.labels of the Service that it should scrape");
         }
     }
 
@@ -129,8 +129,8 @@ final class MonitorRules implements Check {
         }
         names.remove("");
         String fix = names.isEmpty()
-                ? "give the port of the Service a name, and write that as port"
-                : "write the name of a port of the Service as port: " + String.join(", ", names);
+                ? "name the Service's port, and set port to that name"
+                : "set port to one of the Service's port names: " + String.join(", ", names);
         List<MapNode> endpoints = Nodes.maps(monitor.root(), "spec", "endpoints");
         for (int i = 0; i < endpoints.size(); i++) {
             String port = Nodes.text(endpoints.get(i), "port");
@@ -138,7 +138,7 @@ final class MonitorRules implements Check {
             String path = "spec.endpoints[" + i + "].";
             if (lacks(names, port)) {
                 monitor.report(
-                        PORT, path + "port", selected.get(0).document() + " has no port called '" + port + "'", fix);
+                        PORT, path + "port", selected.get(0).document() + " has no port named '" + port + "'", fix);
             } else if (port.isEmpty() && seesPods && lacks(ofPods, target)) {
                 monitor.report(
                         PORT,

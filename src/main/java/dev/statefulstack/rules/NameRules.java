@@ -2,17 +2,17 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 
-/** What can be wrong with names of objects, whoever gives them. */
+/** Rules for object names. */
 public final class NameRules {
     public static final Rule ILLEGAL = Rule.fatal(
             "name-illegal",
-            "the API server refuses objects with other names",
+            "the API server rejects objects with invalid names",
             "apimachinery pkg/util/validation/validation.go");
 
     public static final Rule SET_TOO_LONG = Rule.fatal(
             "sts-name-too-long",
-            "the label controller-revision-hash holds the name and eleven more characters, and a label has at most"
-                    + " 63; the API server accepts the set and refuses its pods later",
+            "the label controller-revision-hash contains the name and 11 more characters, and a label value has at most"
+                    + " 63; the API server accepts the StatefulSet and later rejects its pods",
             "kubernetes/kubernetes pkg/controller/history/controller_history.go; kubernetes issue 64023");
 
     static final Rule POD_TOO_LONG = Rule.error(

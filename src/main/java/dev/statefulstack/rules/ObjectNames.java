@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Document;
@@ -10,11 +11,11 @@ import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import java.util.List;
 
-/** Names of objects and what Kubernetes derives from them. */
+/** Checks object names, and the names that Kubernetes derives from them. */
 final class ObjectNames implements Check {
     private static final Rule ILLEGAL = Rule.error(
             "object-name-illegal",
-            "the API server refuses the object",
+            "the API server rejects the object",
             "apimachinery pkg/util/validation/validation.go");
 
     @Override
@@ -77,13 +78,13 @@ final class ObjectNames implements Check {
         };
     }
 
-    /** Most names are derived from the stack's: there the user has to shorten that one. */
+    /** Most names are derived from the stack's name, so the fix refers to that one. */
     private static String shorten(Document document, int most) {
         String stack = Nodes.text(document.root(), "metadata", "labels", Labels.INSTANCE);
         int rest = document.name().length() - stack.length();
         return stack.isEmpty() || rest == 0 || most <= rest || !document.name().startsWith(stack)
-                ? "use at most " + most
-                : "use at most " + (most - rest) + " for the name '" + stack + "', which it begins with";
+                ? "use at most " + Counts.of(most, "character")
+                : "use at most " + Counts.of(most - rest, "character") + " for the prefix '" + stack + "'";
     }
 
     private static boolean isLegal(Document document) {
@@ -100,7 +101,7 @@ final class ObjectNames implements Check {
         };
     }
 
-    /** Names of these kinds may hold colons; an empty name may be a generateName. */
+    /** Names of these kinds may contain colons. */
     private static boolean isCluster(Document document) {
         return document.kind().startsWith("ClusterRole") || document.kind().equals("APIService");
     }

@@ -22,15 +22,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whether addresses of members name members that will be there. */
+/** Checks that peer addresses refer to pods that will exist. */
 final class PeerAddresses implements Check {
     private static final Rule ORDINAL = Rule.error(
             "peer-ordinal-out-of-range",
-            "no pod will ever have this name, so the other members wait for it in vain",
+            "no pod will ever have this name, so the other members wait for it forever",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getStartOrdinal, getEndOrdinal");
     private static final Rule SERVICE = Rule.error(
             "peer-wrong-service",
-            "the DNS names of pods exist only under the Service that the set names in serviceName",
+            "pods have DNS names only under the Service in their StatefulSet's serviceName",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go ShouldSetHostname");
     private static final Rule NAMESPACE = Rule.error(
             "peer-wrong-namespace",
@@ -38,11 +38,11 @@ final class PeerAddresses implements Check {
             "Kubernetes DNS specification");
     private static final Rule MALFORMED = Rule.error(
             "peer-malformed-fqdn",
-            "names of pods are <pod>.<service>.<namespace>.svc.<cluster domain>; anything else does not resolve",
+            "pod DNS names are <pod>.<service>.<namespace>.svc.<cluster domain>; other forms do not resolve",
             "coredns plugin/kubernetes/parse.go");
     private static final Rule BARE = Rule.error(
             "peer-bare-hostname",
-            "the name of a pod alone resolves only within that pod",
+            "a bare pod name resolves only within that pod",
             "kubernetes/kubernetes pkg/kubelet/kubelet_pods.go managedHostsFileContent; Kubernetes DNS specification");
     private static final Rule PORT = Rule.warning(
             "peer-port-not-exposed",
@@ -50,18 +50,18 @@ final class PeerAddresses implements Check {
             "Kubernetes API: containerPort");
     private static final Rule CLIENT_SERVICE = Rule.warning(
             "peer-via-client-service",
-            "the address leads to any ready member, possibly to the calling one itself",
+            "the address routes to any ready member, possibly to the caller itself",
             "Kubernetes DNS specification");
     private static final Rule DOMAINS = Rule.warning(
             "peer-cluster-domain-mixed",
-            "a cluster has only one domain, so names under another one do not resolve",
+            "a Kubernetes cluster has only one DNS domain, so names under another domain do not resolve",
             "kubernetes/kubernetes pkg/kubelet/network/dns/dns.go generateSearchesForDNSClusterFirst");
     private static final Rule SRV = Rule.error(
             "srv-name-unknown", "only named ports of a Service have SRV records", "Kubernetes DNS specification");
 
     private static final Rule NO_NAMES = Rule.error(
             "headless-deploy-pod-name",
-            "pods of a Deployment have no names in DNS, and no numbers",
+            "pods of a Deployment have no ordinals and no stable DNS names",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go ShouldSetHostname");
 
     @Override
@@ -87,7 +87,7 @@ final class PeerAddresses implements Check {
         }
     }
 
-    /** Whether a pod says its own name: {@code $(POD_NAME).kafka-headless.production.svc}. */
+    /** Whether a pod refers to its own DNS name: {@code $(POD_NAME).kafka-headless.production.svc}. */
     private static boolean isOwnName(MemberAddresses.Token token) {
         String text = Nodes.text(token.use().value());
         int end = token.index() - 2;
@@ -116,13 +116,13 @@ final class PeerAddresses implements Check {
             return;
         }
         String service = labels.get(0);
-        // A slip in the name is another finding.
+        // Another rule reports a typo in the name.
         boolean slip = all.service(set.namespace(), service) == null
                 && !Nearest.to(service, List.of(set.serviceName()), 2).isEmpty();
         if (!slip && !service.equals(set.serviceName())) {
             token.report(
                     SERVICE,
-                    "pods of " + set.name() + " have their names under " + set.serviceName(),
+                    "the DNS names of the pods of " + set.name() + " are under " + set.serviceName(),
                     "write " + set.serviceName() + "." + set.namespace() + ".svc");
         }
     }
@@ -138,11 +138,11 @@ final class PeerAddresses implements Check {
         }
     }
 
-    /** Whether the name is right. */
+    /** Reports a wrong name, and returns whether the name is valid. */
     private static boolean set(MemberAddress member, Inventory all) {
         Workload set = member.owner();
         if (set.replicas() == 0) {
-            // It is switched off, and so is what is said about it.
+            // The StatefulSet is scaled to zero, so its addresses are not in use.
             return false;
         }
         List<String> labels = member.labels();
@@ -155,18 +155,18 @@ final class PeerAddresses implements Check {
                     member,
                     ORDINAL,
                     set.name() + " has the ordinals " + set.firstOrdinal() + " to " + last,
-                    "name a member in that range, or change replicas where the list is computed from them");
+                    "use an ordinal in that range, or change replicas if the list is derived from it");
         }
         if (size == 1) {
             return (set.replicas() == 1 && member.isBetweenMembers())
                     || wrong(
                             member,
                             BARE,
-                            "the name of the pod is not followed by the name of its Service",
+                            "the pod name is not followed by the name of its Service",
                             "write " + labels.get(0) + "." + (service.isEmpty() ? "<service>" : service));
         }
         if (!service.isEmpty() && all.governing(set) == null && set.document().isFromFile()) {
-            // That the Service is not there is another finding, and its name may be the one that is wrong.
+            // Another rule reports the missing Service, and serviceName may be the wrong name.
             return false;
         }
         if (!labels.get(1).equals(service)) {
@@ -174,8 +174,8 @@ final class PeerAddresses implements Check {
                     member,
                     SERVICE,
                     service.isEmpty()
-                            ? set.name() + " names no Service"
-                            : "pods of " + set.name() + " have their names under " + service,
+                            ? set.name() + " has no serviceName"
+                            : "the DNS names of the pods of " + set.name() + " are under " + service,
                     "write " + labels.get(0) + "." + (service.isEmpty() ? "<service>" : service));
         }
         if (size > 2 && labels.get(2).equals("svc") && !set.namespace().equals("svc")) {
@@ -211,7 +211,7 @@ final class PeerAddresses implements Check {
         return set.namespace().isEmpty() ? "<namespace>" : set.namespace();
     }
 
-    /** @param declared the ports of each set, as far as they were asked for */
+    /** @param declared caches the ports of each StatefulSet */
     private static void ports(MemberAddress member, Inventory all, Map<Document, Set<String>> declared) {
         if (member.ports().isEmpty()) {
             return;
@@ -221,7 +221,7 @@ final class PeerAddresses implements Check {
             known = declared(member.owner(), all);
             declared.put(member.owner().document(), known);
         }
-        // To declare none is legal, and then nothing can be told.
+        // Declaring ports is optional, and without any there is nothing to compare.
         if (known.isEmpty()) {
             return;
         }
@@ -236,7 +236,7 @@ final class PeerAddresses implements Check {
         }
     }
 
-    /** The ports of a set's containers, and where there are any, those of its Service. */
+    /** Returns the container ports of a StatefulSet and, if there are any, the ports of its Service. */
     private static Set<String> declared(Workload set, Inventory all) {
         Set<String> declared = new HashSet<>();
         for (MapNode container : set.allContainers()) {
@@ -258,11 +258,11 @@ final class PeerAddresses implements Check {
         String usual = domains.usual(member);
         if (!member.domain().isEmpty() && !member.domain().equals(usual) && domains.isFirst(member)) {
             member.report(
-                    DOMAINS, "elsewhere the cluster domain is " + usual, "use the kubelet's clusterDomain everywhere");
+                    DOMAINS, "other addresses use the cluster domain " + usual, "use the kubelet's clusterDomain everywhere");
         }
     }
 
-    /** Under which domains members are named. */
+    /** The cluster domains in the addresses of each StatefulSet. */
     private static final class Domains {
         private final Map<Document, Map<String, Set<Integer>>> ordinals = new HashMap<>();
         private final Set<Document> told = new HashSet<>();
@@ -290,13 +290,13 @@ final class PeerAddresses implements Check {
             named.add(member.ordinal());
         }
 
-        /** The one that is named first. */
+        /** Returns the domain that occurs first. */
         String usual(MemberAddress member) {
             Map<String, Set<Integer>> own = ordinals.get(member.owner().document());
             return own == null ? "" : own.keySet().iterator().next();
         }
 
-        /** Who names one member under two domains means two clusters, each with a set of that name. */
+        /** One ordinal under two domains means two Kubernetes clusters, each with a StatefulSet of that name. */
         boolean isElsewhere(MemberAddress member) {
             String domain = member.domain();
             String usual = usual(member);
@@ -336,7 +336,7 @@ final class PeerAddresses implements Check {
         token.report(
                 SRV,
                 service.name() + " has no port " + name + "/" + protocol,
-                "name one of its ports " + names(service));
+                "use one of its ports " + names(service));
     }
 
     private static String names(ServiceDocument service) {
@@ -348,8 +348,8 @@ final class PeerAddresses implements Check {
     }
 
     /**
-     * Whether the set's own Service is named in a namespace that is not its own. Members there may be meant where that
-     * namespace has the Service too, or where the list names members here as well.
+     * Reports an address that has the StatefulSet's own Service with another namespace. Remote members may be intended if
+     * that namespace has the Service too, or if the list also has local members.
      */
     private static boolean elsewhere(MemberAddresses.Token token, Inventory all) {
         MemberAddress.Use use = token.use();
@@ -372,7 +372,7 @@ final class PeerAddresses implements Check {
         return true;
     }
 
-    /** Whether the Service's name stands somewhere without that namespace behind it. */
+    /** Whether the Service's name also occurs without that namespace. */
     private static boolean namesOwn(String text, String service, String namespace) {
         String foreign = service + "." + namespace + ".";
         for (int at = text.indexOf(service); at >= 0; at = text.indexOf(service, at + 1)) {
@@ -394,7 +394,7 @@ final class PeerAddresses implements Check {
             token.report(
                     CLIENT_SERVICE,
                     service.name() + " is one address for all members",
-                    "name members one by one, or their headless Service"
+                    "list each member's DNS name, or use their headless Service"
                             + (set.serviceName().isEmpty() ? "" : " " + set.serviceName()));
         }
     }

@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 
-/** What can be wrong with texts about members. */
+/** Rules for expressions that refer to members. */
 public final class PeerRules {
     public static final Rule MALFORMED = Rule.fatal(
             "peer-expression-malformed",

@@ -10,26 +10,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Whether the parts of a pod template fit together. Below Kubernetes 1.34 the API server does not look. */
+/** Checks that a pod template is consistent. Before Kubernetes 1.34, the API server does not validate it fully. */
 final class PodTemplates implements Check {
     private static final Rule SELECTOR = Rule.error(
             "sts-selector-template-mismatch",
-            "the API server refuses a workload that does not select its own pods",
+            "the API server rejects a workload whose selector does not match its pod template",
             "kubernetes/kubernetes pkg/apis/apps/validation/validation.go");
     private static final Rule MOUNT = Rule.error(
             "volume-mount-undefined",
-            "below Kubernetes 1.34, the API server accepts the object, and its pods are never created",
+            "before Kubernetes 1.34, the API server accepts the object, but its pods are never created",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go");
     private static final Rule CONTAINER = Rule.error(
             "container-duplicate",
-            "the API server or the kubelet refuses the pod",
+            "the API server or the kubelet rejects the pod",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go");
 
     @Override
     public void check(Inventory all) {
         for (Workload workload : all.workloads()) {
             String unmet = Selectors.unmet(workload.document(), workload.podLabels());
-            // Older versions of the API fill the selector in from the labels.
+            // Older API versions default the selector to the pod labels.
             if (!unmet.isEmpty()
                     && List.of("apps/v1", "batch/v1")
                             .contains(Nodes.text(workload.document().root(), "apiVersion"))) {
@@ -37,7 +37,7 @@ final class PodTemplates implements Check {
                         SELECTOR,
                         "spec.selector",
                         "the selector requires " + unmet + ", and the pods have " + workload.podLabels(),
-                        "give the pods the labels that the selector names; other labels can be added");
+                        "add the selector's labels to the pod template, which may also have other labels");
             }
             mounts(workload);
             containers(workload);
@@ -62,7 +62,7 @@ final class PodTemplates implements Check {
                                 mount,
                                 Workload.containerName(container) + " " + list,
                                 "there is no volume '" + name + "'",
-                                "add it to the pod's volumes or to the claim templates");
+                                "add it to the pod's volumes or to volumeClaimTemplates");
                     }
                 }
             }

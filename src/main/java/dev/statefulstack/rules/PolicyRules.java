@@ -12,16 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Network policies that part members which call each other. */
+/** Checks for NetworkPolicies that block traffic between members. */
 final class PolicyRules implements Check {
     private static final Rule PARTS = Rule.warning(
             "policy-parts-members",
-            "where a policy selects a pod, only what some policy allows reaches it, so members cannot form a cluster",
+            "a pod that a NetworkPolicy selects accepts only explicitly allowed traffic, so the members cannot form a cluster",
             "Kubernetes documentation: network policies; hashicorp/vault-helm issue 481");
 
     private static final Rule NO_DNS = Rule.warning(
             "policy-blocks-dns",
-            "members call each other by names, and where a policy selects a pod, it sends only what some policy allows",
+            "members connect to each other by DNS name, and a pod that an egress policy selects sends only explicitly allowed"
+                    + " traffic",
             "Kubernetes documentation: network policies; apache/couchdb-helm issue 48");
 
     @Override
@@ -54,7 +55,8 @@ final class PolicyRules implements Check {
                         .report(
                                 PARTS,
                                 "spec",
-                                "pods of " + set.name() + " may not reach each other on " + String.join(", ", closed),
+                                "traffic between the pods of " + set.name() + " is blocked on "
+                                        + String.join(", ", closed),
                                 "allow these ports " + (policies == out ? "to" : "from") + " pods with the labels "
                                         + set.selector());
             }
@@ -65,8 +67,8 @@ final class PolicyRules implements Check {
                     .report(
                             NO_DNS,
                             "spec",
-                            "pods of " + set.name() + " may not ask DNS for the others' addresses",
-                            "allow port 53 by UDP and TCP, to the pods k8s-app=kube-dns of the namespace kube-system");
+                            "DNS queries from the pods of " + set.name() + " are blocked",
+                            "allow UDP and TCP port 53 to the pods k8s-app=kube-dns in the namespace kube-system");
         }
     }
 }

@@ -3,19 +3,19 @@ package dev.statefulstack.rules;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Names;
 
-/** What can be wrong with numbers of ports. */
+/** Rules for port numbers and names. */
 public final class PortRules {
     public static final Rule RANGE = Rule.fatal(
             "port-out-of-range",
-            "the API server refuses it",
+            "the API server rejects the port number",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go");
 
     public static final Rule NAME = Rule.fatal(
             "port-name-illegal",
-            "the API server refuses it",
+            "the API server rejects the port name",
             "apimachinery pkg/util/validation/validation.go IsValidPortName");
 
-    /** What {@link #NAME} wants. */
+    /** The fix for {@link #NAME}. */
     public static final String GRAMMAR =
             "use up to " + Names.PORT + " lower-case letters, digits and single dashes, with a letter";
 
@@ -26,7 +26,7 @@ public final class PortRules {
 
     static final Rule NAME_MISSING = Rule.info(
             "service-port-name-missing",
-            "a port without a name has no SRV record, and the API server refuses a Service with several ports if"
+            "a port without a name has no SRV record, and the API server rejects a Service with several ports if"
                     + " one has no name",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateServicePort; Kubernetes DNS specification");
 

@@ -17,7 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Numbers and names of ports, in Services and in pods. */
+/** Checks port numbers and names in Services and pods. */
 final class Ports implements Check {
     private static final List<String> PROBES = List.of("startupProbe", "readinessProbe", "livenessProbe");
     private static final List<String> ACTIONS = List.of("tcpSocket", "httpGet");
@@ -36,8 +36,7 @@ final class Ports implements Check {
         for (Workload workload : all.workloads()) {
             Set<String> ofPod = new HashSet<>();
             for (MapNode container : workload.containers()) {
-                // The API server allows the same port in two containers of a pod, and the processes may well have
-                // agreed.
+                // The API server allows the same port in two containers of a pod, and that may be intended.
                 Set<String> seen = workload.document().isFromFile() ? new HashSet<>() : ofPod;
                 check(
                         workload.document(),
@@ -52,7 +51,7 @@ final class Ports implements Check {
         }
     }
 
-    /** Names of Services' ports may be longer than those of containers; then no SRV query can ask for them. */
+    /** Service port names may be longer than container port names, but such a name is not valid in an SRV query. */
     private static void serviceNames(ServiceDocument service) {
         Document document = service.document();
         List<MapNode> ports = service.ports();
@@ -67,7 +66,7 @@ final class Ports implements Check {
                             port,
                             "spec.ports",
                             "the port " + Nodes.text(port, "port") + " has no name",
-                            "name it, such as the protocol that is spoken there");
+                            "name it, for example after its protocol");
                 }
             } else if (!Names.isLabel(text)) {
                 document.report(
@@ -82,7 +81,7 @@ final class Ports implements Check {
                         name,
                         "spec.ports " + text,
                         "'" + text + "' has " + text.length() + " characters",
-                        "use at most " + Names.PORT);
+                        "use at most " + Names.PORT + " characters");
             }
             Node target = port.get("targetPort");
             if (target instanceof ScalarNode scalar
@@ -118,7 +117,7 @@ final class Ports implements Check {
             Document document, String path, List<MapNode> ports, String numberField, Set<String> seen) {
         for (MapNode port : ports) {
             int number = Nodes.integer(port, -1, numberField);
-            // A number in quotes is another finding.
+            // Another rule reports a quoted number.
             boolean quoted = Names.isDecimal(Nodes.text(port, numberField), 5) && number < 0;
             if (!Port.isLegal(number) && !quoted) {
                 String written = Nodes.text(port, numberField);

@@ -12,11 +12,11 @@ import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.List;
 
-/** References to variables in the commands of probes, which Kubernetes replaces by less than elsewhere. */
+/** Checks variable references in probe commands, where Kubernetes expands fewer variables than elsewhere. */
 final class ProbeCommands implements Check {
     private static final Rule REFERENCE = Rule.error(
             "probe-command-ref",
-            "in probes, Kubernetes knows only variables with a literal value: others read as empty, so a pattern"
+            "in probes, Kubernetes expands only variables with a literal value: others become empty, so a pattern"
                     + " that is built from them matches too much and the probe passes",
             "kubernetes/kubernetes pkg/kubelet/container/helpers.go ExpandContainerCommandOnlyStatic");
 
@@ -52,11 +52,11 @@ final class ProbeCommands implements Check {
         }
     }
 
-    /** What a probe makes of the reference; empty where it is what the author means, such as a command for a shell. */
+    /** Describes what the reference expands to; empty if that is intended, as for a shell's command substitution. */
     private static String becomes(String reference, MapNode container) {
         boolean fromElsewhere = !Nodes.items(container, "envFrom").isEmpty()
                 && EnvReferences.leadingName(reference).equals(reference);
-        String becomes = fromElsewhere ? "itself, unchanged: variables of envFrom are not known here" : "";
+        String becomes = fromElsewhere ? "itself, unchanged: probes do not expand variables from envFrom" : "";
         for (MapNode variable : Nodes.maps(container, "env")) {
             if (Nodes.text(variable, "name").equals(reference)) {
                 becomes = ofVariable(variable);
@@ -67,10 +67,10 @@ final class ProbeCommands implements Check {
 
     private static String ofVariable(MapNode variable) {
         if (Nodes.find(variable, "valueFrom") != null) {
-            return "an empty text: the variable is filled in when the container starts";
+            return "an empty string: valueFrom is resolved only when the container starts";
         }
         return EnvReferences.in(Nodes.text(variable, "value")).isEmpty()
                 ? ""
-                : "the variable's text with references that are not replaced";
+                : "the variable's value with unexpanded references";
     }
 }

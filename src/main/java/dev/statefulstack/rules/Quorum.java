@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Inventory;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
-/** Members that vote, for systems that say where their voters are listed. */
+/** Checks the number of voters, for systems that declare where their voters are listed. */
 final class Quorum implements Check {
     private static final Rule DIFFER = Rule.error(
             "quorum-voters-differ-from-replicas",
@@ -22,19 +23,19 @@ final class Quorum implements Check {
             "etcd documentation: --initial-cluster; ZooKeeper documentation: server.x");
 
     /**
-     * What is known of the voters of a set.
+     * The voters of a StatefulSet.
      *
-     * @param system whose members they are
-     * @param items the list, empty where nobody sees one
-     * @param value where the list stands, else the set
-     * @param path the same in words
+     * @param system that they belong to
+     * @param items the listed voters; empty if the manifests have no list
+     * @param value the node of the list, or else of the StatefulSet
+     * @param path of that node
      */
     record Voters(ServerFacts system, List<String> items, Node value, String path) {
         int listed() {
             return items.size();
         }
 
-        /** The listed ones, else all members. */
+        /** Returns the number of listed voters, or else of replicas. */
         int of(Workload set) {
             return items.isEmpty() ? set.replicas() : items.size();
         }
@@ -58,10 +59,10 @@ final class Quorum implements Check {
     private static void check(Workload set, Voters voters) {
         int number = voters.of(set);
         if (number == 2) {
-            count(set, voters, QuorumRules.TOO_SMALL, "two members vote", "use three, or one for development");
+            count(set, voters, QuorumRules.TOO_SMALL, "there are two voters", "use three, or one for development");
         } else if (number > 2 && number % 2 == 0) {
             String fix = "use " + (number - 1) + " or " + (number + 1);
-            count(set, voters, QuorumRules.EVEN, number + " members vote", fix);
+            count(set, voters, QuorumRules.EVEN, "there are " + number + " voters", fix);
         }
         if (voters.listed() > 0
                 && !voters.system().voters().haveRules()
@@ -71,13 +72,13 @@ final class Quorum implements Check {
                     DIFFER,
                     voters.value(),
                     voters.path(),
-                    "the list of voters has " + voters.listed() + " entries, and the set has " + set.replicas()
-                            + " pods",
+                    "the voter list has " + Counts.of(voters.listed(), "entry", "entries")
+                            + ", but the StatefulSet has " + Counts.of(set.replicas(), "pod"),
                     "list every pod once");
         }
     }
 
-    /** The list of a stack follows from its number of members. */
+    /** A stack derives the list from its replicas, so the finding points there. */
     private static void count(Workload set, Voters voters, Rule rule, String what, String fix) {
         if (set.document().isFromFile()) {
             set.report(rule, voters.value(), voters.path(), what, fix);
@@ -95,7 +96,7 @@ final class Quorum implements Check {
         return true;
     }
 
-    /** What is known, or null where the set is of no system that is known to vote. */
+    /** Returns the voters, or null if the StatefulSet runs no known quorum-based system. */
     static @Nullable Voters votersOf(Workload set, Inventory all) {
         for (MapNode container : set.containers()) {
             Voters voters = votersOf(set, container, all);

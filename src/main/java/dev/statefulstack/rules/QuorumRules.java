@@ -2,16 +2,16 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 
-/** What can be wrong with a number of members that decide by majority, for options too, where the user's line is known. */
+/** Rules for the size of a quorum. Stacks also report them, at the user's line. */
 public final class QuorumRules {
     public static final Rule TOO_SMALL = Rule.error(
             "quorum-too-small",
-            "a majority needs both, so a restart of either stops the cluster",
+            "a majority needs both voters, so restarting either makes the cluster unavailable",
             "Raft and Zab: decisions by majority");
 
     public static final Rule EVEN = Rule.warning(
             "quorum-even",
-            "an even number of members survives no more failures than one member less",
+            "an even number of voters tolerates no more failures than one voter fewer",
             "Raft and Zab: decisions by majority");
 
     private QuorumRules() {}

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Probes, and what waits for them. */
+/** Checks probes, and the pod management that depends on them. */
 final class Readiness implements Check {
     private static final Rule ORDERED = Rule.error(
             "ordered-ready-mutual-readiness",
@@ -33,7 +33,7 @@ final class Readiness implements Check {
             "Kubernetes API: containerPort");
     private static final Rule THRESHOLD = Rule.error(
             "probe-threshold-illegal",
-            "the API server refuses it; below Kubernetes 1.34 it accepts the set and refuses the pods",
+            "the API server rejects the probe; before Kubernetes 1.34 it accepts the StatefulSet and rejects the pods",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateLivenessProbe, validateReadinessProbe");
     private static final Rule MISSING = Rule.warning(
             "readiness-probe-missing",
@@ -95,16 +95,16 @@ final class Readiness implements Check {
                     threshold,
                     path,
                     "successThreshold is " + Nodes.text(threshold),
-                    "leave it out: it must be 1");
+                    "remove the field: it must be 1");
         }
         Node grace = map.get("terminationGracePeriodSeconds");
         if (probe.equals("readinessProbe") && grace != null) {
             workload.report(
-                    THRESHOLD, grace, path, "a readiness probe has no terminationGracePeriodSeconds", "leave it out");
+                    THRESHOLD, grace, path, "a readiness probe cannot have terminationGracePeriodSeconds", "remove the field");
         }
     }
 
-    /** Where the container declares no port, nothing can be told. */
+    /** Skips a container that declares no ports. */
     private static void undeclared(Workload workload, MapNode container, MapNode probe, String path, Inventory all) {
         if (Nodes.maps(container, "ports").isEmpty()) {
             return;
@@ -117,7 +117,7 @@ final class Readiness implements Check {
                     && !declares(workload, scalar.text())
                     && !isKnown(container, scalar.text(), all)) {
                 workload.report(
-                        // A slip of the hand stands nowhere else.
+                        // A typo occurs only once.
                         occurrences(scalar.text(), workload, all) > 1 ? UNDECLARED.as(Severity.INFO) : UNDECLARED,
                         port,
                         path,
@@ -127,7 +127,7 @@ final class Readiness implements Check {
         }
     }
 
-    /** In the workload's own file: the next one may be a copy of it for another environment. */
+    /** Counts only in the workload's own file: another file may be a copy for another environment. */
     private static int occurrences(String number, Workload workload, Inventory all) {
         Pattern alone = Pattern.compile("(?<!\\d)" + number + "(?!\\d)");
         String file = workload.document().root().position().file();
@@ -140,7 +140,7 @@ final class Readiness implements Check {
         return occurrences;
     }
 
-    /** Whether the server is known to listen there without being told: ZooKeeper answers commands by HTTP. */
+    /** Whether the server listens on the port by default, as ZooKeeper's AdminServer does. */
     private static boolean isKnown(MapNode container, String number, Inventory all) {
         for (ServerFacts system : all.facts()) {
             for (int port : system.ports()) {
@@ -171,7 +171,7 @@ final class Readiness implements Check {
                     grace,
                     "spec.template.spec.terminationGracePeriodSeconds",
                     "terminationGracePeriodSeconds is 0",
-                    "give the process time to end");
+                    "give the process time to shut down");
         }
         hostName(set);
         if (set.replicas() < 2) {
@@ -203,9 +203,10 @@ final class Readiness implements Check {
                 set.report(
                         ORDERED,
                         "spec.podManagementPolicy",
-                        "pods start one after the other, and the readiness of " + set.firstPod()
-                                + " asks the whole cluster: " + question,
-                        "set podManagementPolicy: Parallel, which is possible for a new set only");
+                        "pods start one at a time, but the readiness probe of " + set.firstPod()
+                                + " depends on the whole cluster: " + question,
+                        "set podManagementPolicy: Parallel; the field is immutable, so an existing StatefulSet must be"
+                                + " recreated");
                 return;
             }
         }
@@ -252,7 +253,7 @@ final class Readiness implements Check {
                         FQDN,
                         "spec.template.spec.setHostnameAsFQDN",
                         name + " has " + name.length() + " characters",
-                        "use shorter names, or leave setHostnameAsFQDN out");
+                        "use shorter names, or remove setHostnameAsFQDN");
             }
         }
     }

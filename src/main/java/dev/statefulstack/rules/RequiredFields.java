@@ -11,13 +11,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a workload and a Service cannot be without. Most of what the API server requires is in {@link FieldTable}; here is
- * what depends on other fields.
+ * Checks required fields of workloads and Services that depend on other fields. {@link FieldTable} has the
+ * unconditional ones.
  */
 final class RequiredFields implements Check {
     static final Rule MISSING = Rule.error(
             "required-field-missing",
-            "the API server refuses the object",
+            "the API server rejects the object",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go; kubernetes/kubernetes pkg/apis/apps/validation/validation.go");
 
     @Override
@@ -31,7 +31,7 @@ final class RequiredFields implements Check {
         }
     }
 
-    /** A patch has a kind and a name, and of all else what it changes. */
+    /** Whether it is a complete object. A patch has only a kind, a name and the fields that it changes. */
     static boolean isWhole(Document document) {
         if (!document.isFromFile()) {
             return true;
@@ -59,7 +59,7 @@ final class RequiredFields implements Check {
             add(document, "spec.selector", "there is no selector", "select the labels of the pods");
         }
         if (isEmpty(Nodes.find(document.root(), "spec", "template", "spec"))) {
-            add(document, "spec.template", "there is no pod template", "describe the pods");
+            add(document, "spec.template", "there is no pod template", "add spec.template with the pods' containers");
         }
     }
 
@@ -69,7 +69,7 @@ final class RequiredFields implements Check {
         boolean whole = !service.isFromFile() || Nodes.find(service.root(), "spec", "selector") != null;
         List<MapNode> ports = Nodes.maps(service.root(), "spec", "ports");
         if (ports.isEmpty() && whole && !external && !headless) {
-            add(service, "spec.ports", "there are no ports", "name the ports that clients connect to");
+            add(service, "spec.ports", "there are no ports", "add the ports that clients connect to");
         }
     }
 

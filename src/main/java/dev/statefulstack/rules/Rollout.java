@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Amount;
 import dev.statefulstack.manifest.Check;
@@ -9,7 +10,7 @@ import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.tree.Node;
 
-/** How updates of StatefulSets go. */
+/** Checks the update strategy of StatefulSets. */
 final class Rollout implements Check {
     private static final Rule HOLDS_ALL = Rule.warning(
             "update-partition-holds-all",
@@ -17,19 +18,19 @@ final class Rollout implements Check {
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go newVersionedStatefulSetPod");
     private static final Rule IGNORED = Rule.warning(
             "max-unavailable-ignored",
-            "the API server removes the field while the feature MaxUnavailableStatefulSet is off, and pods are"
+            "the API server drops the field while the feature gate MaxUnavailableStatefulSet is disabled, and pods are"
                     + " replaced one by one",
             "kubernetes/kubernetes pkg/registry/apps/statefulset/strategy.go");
     private static final Rule BREAKS_QUORUM = Rule.error(
             "max-unavailable-breaks-quorum",
-            "a rolling restart may stop so many voters at the same time that no majority is left",
+            "a rolling restart may stop so many voters at once that the quorum is lost",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go");
     private static final Rule ON_DELETE = Rule.error(
             "on-delete-with-rolling-update",
-            "the API server refuses it",
+            "the API server rejects the StatefulSet",
             "kubernetes/kubernetes pkg/apis/apps/validation/validation.go ValidateStatefulSetSpec");
 
-    /** The first version in which the field works by default, but for a few early releases of 1.35. */
+    /** The first version in which the field works by default, except for a few early releases of 1.35. */
     private static final KubernetesVersion MAX_UNAVAILABLE = new KubernetesVersion(37);
 
     private static final String PATH = "spec.updateStrategy.rollingUpdate.";
@@ -46,8 +47,8 @@ final class Rollout implements Check {
                 set.report(
                         ON_DELETE,
                         "spec.updateStrategy.rollingUpdate",
-                        "updateStrategy has rollingUpdate beside the type OnDelete",
-                        "leave rollingUpdate out");
+                        "updateStrategy has both rollingUpdate and the type OnDelete",
+                        "remove rollingUpdate");
             }
             partition(set, Nodes.integer(rolling, 0, "partition"));
             Amount most = Amount.of(Nodes.find(rolling, "maxUnavailable"));
@@ -62,7 +63,7 @@ final class Rollout implements Check {
             set.report(
                     HOLDS_ALL,
                     PATH + "partition",
-                    "the partition is " + partition + ", and the set has " + set.replicas() + " pods",
+                    "the partition is " + partition + ", and the StatefulSet has " + Counts.of(set.replicas(), "pod"),
                     "use 0, or a number below " + set.replicas());
         }
     }
@@ -74,7 +75,7 @@ final class Rollout implements Check {
                     IGNORED,
                     PATH + "maxUnavailable",
                     "Kubernetes " + version + " drops the field",
-                    "leave it out, or switch the feature gate on");
+                    "remove the field, or enable the feature gate");
         }
         Quorum.Voters voters = Quorum.votersOf(set, all);
         if (voters != null) {

@@ -9,11 +9,11 @@ import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;
 
-/** On which nodes members may meet. */
+/** Checks how members are spread over Kubernetes nodes. */
 final class Scheduling implements Check {
     private static final Rule MISSES_SELF = Rule.warning(
             "spread-selector-misses-self",
-            "the rule does not match the pods that it belongs to, so it never applies",
+            "the constraint does not select its own pods, so it never applies",
             "kubernetes/kubernetes pkg/api/pod/warnings.go; kube-scheduler PodTopologySpread");
     private static final Rule NO_SPREAD = Rule.info(
             "no-spread",
@@ -36,7 +36,7 @@ final class Scheduling implements Check {
                         NO_SPREAD,
                         "spec.template.spec",
                         "nothing spreads the " + workload.replicas() + " pods of " + workload.name() + " over nodes",
-                        "add topologySpreadConstraints or podAntiAffinity with the set's own labels");
+                        "add topologySpreadConstraints or podAntiAffinity with the StatefulSet's pod labels");
             }
         }
     }
@@ -58,11 +58,11 @@ final class Scheduling implements Check {
                             ? "the spread constraint has no labelSelector"
                             : "the spread constraint counts pods with " + Nodes.strings(selector, "matchLabels")
                                     + ", but the pod template has " + workload.podLabels(),
-                    "use labels of the pods themselves");
+                    "use the labels of the pod template");
         }
     }
 
-    /** A rule about other pods is as good as one about a pod's own; one without a selector is about none. */
+    /** Anti-affinity to other pods is legitimate, but a term without a selector matches no pod. */
     private static void apart(Workload workload, Node apart) {
         for (MapNode term : Nodes.maps(apart, "requiredDuringSchedulingIgnoredDuringExecution")) {
             term(workload, term);
@@ -81,7 +81,7 @@ final class Scheduling implements Check {
                     term,
                     "spec.template.spec.affinity.podAntiAffinity",
                     "the anti-affinity rule has no labelSelector",
-                    "use labels of the pods themselves");
+                    "use the labels of the pod template");
         }
     }
 }

@@ -7,7 +7,7 @@ import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 
-/** Scripts that were saved on Windows. Other files may have such line ends: most servers read both. */
+/** Checks for scripts with Windows line endings. Other files may have them: most servers accept both. */
 final class ScriptLines implements Check {
     private static final Rule WINDOWS = Rule.warning(
                     "script-windows-line-ends",
@@ -15,7 +15,7 @@ final class ScriptLines implements Check {
                             + " word of each line",
                     "torvalds/linux fs/binfmt_script.c")
             .fixInJava(
-                    "put .replace(\"\\r\\n\", \"\\n\") behind the text, or save the script with the line ends of Unix");
+                    "call .replace(\"\\r\\n\", \"\\n\") on the string, or save the script with Unix line endings (LF)");
 
     @Override
     public void check(Inventory all) {
@@ -28,8 +28,8 @@ final class ScriptLines implements Check {
                                 WINDOWS,
                                 entry.value(),
                                 "data " + file,
-                                "the script has Windows line ends (CRLF)",
-                                "save it with the line ends of Unix (LF)");
+                                "the script has Windows line endings (CRLF)",
+                                "save it with Unix line endings (LF)");
                     }
                 }
             }

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The Pod Security Standard "restricted", where a namespace enforces it, and as advice elsewhere. */
+/** Checks the Pod Security Standard "restricted": a warning if the namespace enforces it, otherwise an info. */
 final class Security implements Check {
     private static final Rule VIOLATION = Rule.info(
             "restricted-violation",
-            "a namespace that enforces this standard accepts the set and refuses its pods",
+            "a namespace that enforces the Pod Security Standard 'restricted' accepts the workload and rejects its pods",
             "kubernetes/pod-security-admission policy/check_*.go");
 
     private static final List<String> VOLUMES = List.of(

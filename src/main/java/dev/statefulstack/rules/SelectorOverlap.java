@@ -11,7 +11,7 @@ import java.util.List;
 final class SelectorOverlap implements Check {
     private static final Rule OVERLAP = Rule.error(
                     "sts-selector-overlap",
-                    "Services, budgets and controllers of one would also select the pods of the other",
+                    "Services, PodDisruptionBudgets and controllers of one workload would also select the pods of the other",
                     "kubernetes/kubernetes pkg/controller/statefulset/stateful_set.go getPodsForStatefulSet")
             .fixInJava("give the stacks different names, or put them into different namespaces");
 
@@ -31,28 +31,28 @@ final class SelectorOverlap implements Check {
 
     private static void check(Workload workload, PodIndex pods) {
         for (Workload other : pods.selectedBy(workload.namespace(), workload.selector())) {
-            // Two objects of one name are another finding.
+            // Another rule reports duplicate objects.
             if (!other.document().toString().equals(workload.document().toString())
                     && !isTask(other)
                     && !isVariant(workload, other)
                     && !isTogether(workload, other)) {
                 workload.report(
-                        // Of other people's controllers each takes care of the pods that it owns.
+                        // Only an info for third-party manifests: each controller manages just the pods that it owns.
                         workload.document().isFromFile() ? OVERLAP.as(Severity.INFO) : OVERLAP,
                         "spec.selector",
                         workload.selector() + " selects the pods of " + other.document() + " too",
-                        "give the pods of each a label of their own, and select them by it");
+                        "give each workload's pods a distinct label, and add it to the selector");
             }
         }
     }
 
-    /** Sets below one headless Service are parts of one system, and each takes only pods that are called after it. */
+    /** StatefulSets that share a headless Service form one system, and each adopts only pods that are named after it. */
     private static boolean isTogether(Workload workload, Workload other) {
         String service = workload.serviceName();
         return !service.isEmpty() && service.equals(other.serviceName());
     }
 
-    /** Of one name in two files, as Deployment and as StatefulSet, only one is applied. */
+    /** If two files define the same name, such as a Deployment and a StatefulSet, only one of them is applied. */
     private static boolean isVariant(Workload workload, Workload other) {
         return other.document().isFromFile()
                 && other.name().equals(workload.name())
@@ -63,7 +63,7 @@ final class SelectorOverlap implements Check {
                         .equals(workload.document().root().position().file());
     }
 
-    /** Pods of other people's Jobs often carry a release's labels, and a Pod may be the workload's own. */
+    /** Pods of third-party Jobs often have the release's labels, and a Pod may belong to the workload. */
     private static boolean isTask(Workload other) {
         return other.document().isFromFile() && other.isWithoutSelector();
     }

@@ -6,11 +6,11 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Map;
 
-/** Selectors of labels, with their expressions. */
+/** Evaluates label selectors, including matchExpressions. */
 final class Selectors {
     private Selectors() {}
 
-    /** What {@code spec.selector} requires and the labels don't have; empty where it selects them, as an empty selector does. */
+    /** Returns the requirement of {@code spec.selector} that the labels fail, or an empty string if it matches them. */
     static String unmet(Document document, Map<String, String> labels) {
         for (MapNode wanted : Nodes.maps(document.root(), "spec", "selector", "matchExpressions")) {
             String key = Nodes.text(wanted, "key");

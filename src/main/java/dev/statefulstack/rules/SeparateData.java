@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Several pods with a claim each behind one address, where nothing tells one about another. */
+/** Checks for replicas with separate PVCs behind one Service, without any replication settings. */
 final class SeparateData implements Check {
     private static final Rule SEPARATE = Rule.warning(
             "replicas-with-separate-data",
-            "Kubernetes copies no data: each pod begins with an empty volume of its own, and a client sees other data each time",
+            "Kubernetes does not replicate data: each pod starts with its own empty volume, so clients see inconsistent data",
             "Kubernetes documentation: StatefulSets; bitnami/charts issue 8346, minio/minio issue 18293");
 
-    /** Words of settings by which a server learns of others, whatever the system. */
+    /** Words that indicate replication or peer discovery in any system's settings. */
     private static final Pattern TOLD = Pattern.compile(
             "replica|primary|master|slave|standby|cluster|join|peer|seed|members|servers|nodes|quorum|repmgr|patroni|wsrep|sentinel"
                     + "|gossip",
@@ -36,15 +36,15 @@ final class SeparateData implements Check {
                 set.report(
                         SEPARATE,
                         "spec.replicas",
-                        set.replicas() + " pods have a claim " + claim
-                                + " each, nothing tells one about the others, and the" + " Service " + service.name()
-                                + " leads to any of them",
-                        "use one pod, or tell the servers of each other as their documentation says about replication");
+                        set.replicas() + " pods each have their own PVC " + claim
+                                + ", no replication is configured, and the Service " + service.name()
+                                + " routes to any of them",
+                        "use one replica, or configure replication as the server's documentation describes");
             }
         }
     }
 
-    /** The first claim that a container may write to; empty where there is none. */
+    /** Returns the first volumeClaimTemplate that a container mounts writable, or an empty string. */
     private static String claim(Workload set) {
         for (MapNode claim : set.claimTemplates()) {
             String name = Nodes.text(claim, "metadata", "name");
@@ -70,19 +70,19 @@ final class SeparateData implements Check {
         return null;
     }
 
-    /** Whether something may tell the pods of each other: a name, a file that nobody sees here, or Kubernetes' API. */
+    /** Whether the pods may discover each other: by an address, a file that is not in the input, or the Kubernetes API. */
     private static boolean mayJoin(Workload set, Inventory all) {
         boolean asksApi = !Nodes.text(set.pod("serviceAccountName")).isEmpty()
                 && !Nodes.text(set.pod("automountServiceAccountToken")).equals("false");
         if (asksApi || !all.addresses().between(set).isEmpty() || hasUnseenFile(set, all) || isTold(set, all)) {
             return true;
         }
-        // Of a database, names of files and addresses of clients say nothing about others of it.
+        // For a known database, file names and client addresses do not indicate peers.
         return TOLD.matcher(texts(set, all)).find()
                 || (!keepsData(set, all) && !all.addressesIn(set).isEmpty());
     }
 
-    /** In the words of its own system. */
+    /** Whether the pods have their system's own replication settings. */
     private static boolean isTold(Workload set, Inventory all) {
         for (ServerFacts system : all.facts()) {
             Pattern joined = system.joined();

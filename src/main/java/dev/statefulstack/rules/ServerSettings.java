@@ -14,24 +14,23 @@ import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that a server knows, with their {@link SettingTypes types} and the versions that know them.
- * {@code src/main/texts/settings} has a list for each
- * server, made from its jars, and one of what the jars do not say. In a name, {@code *} stands for a word that users
- * choose; a name that ends with a dot stands for everything that begins with it.
+ * The settings that a server supports, with their {@link SettingTypes types} and versions. For each server,
+ * {@code src/main/texts/settings} has a list that is generated from its jars, and a list of additions. In a name, {@code *}
+ * matches one user-defined segment, and a trailing dot makes the name a prefix.
  */
 public final class ServerSettings {
     /**
-     * Something to say about a line of configuration.
+     * A problem with one setting.
      *
-     * @param meant the setting that was probably meant; empty where none is near
+     * @param meant the probably intended setting; empty if none is similar
      */
     public record Remark(Rule rule, String what, String fix, String meant) {
-        /** The same where the user would type the setting in another way. */
+        /** Returns a copy that suggests the setting in the form that the user would type. */
         public Remark meaning(String typed) {
             return new Remark(rule, what, question(typed), typed);
         }
 
-        /** The same with another severity. */
+        /** Returns a copy with another severity. */
         public Remark as(Severity severity) {
             return new Remark(rule.as(severity), what, fix, meant);
         }
@@ -44,8 +43,8 @@ public final class ServerSettings {
     /**
      * A setting of the list.
      *
-     * @param first the place of the first version that has it, among those of the list
-     * @param last the place of the last one
+     * @param first the index of the first listed version that has it
+     * @param last the index of the last one
      * @param instead the name that the server reads; null where it is this one
      */
     private record Known(
@@ -75,8 +74,8 @@ public final class ServerSettings {
      * Reads lists.
      *
      * @param system such as {@code Kafka}
-     * @param unknown how bad it is when the server does not know a setting
-     * @param lists names of files; the first one has the versions, and later ones know better
+     * @param unknown the severity of a setting that the server does not support
+     * @param lists file names; the first file has the versions, and later files override earlier ones
      */
     public ServerSettings(String system, Severity unknown, String... lists) {
         this.system = system;
@@ -123,7 +122,7 @@ public final class ServerSettings {
         }
     }
 
-    /** Of a version in the list, by its text: what a record makes to compare itself costs 10 ms at first. */
+    /** Returns the index of a version. It compares strings, because the first call of a record's equals takes 10 ms. */
     private int place(String version) {
         int place = 0;
         while (!versions.get(place).text().equals(version)) {
@@ -141,11 +140,11 @@ public final class ServerSettings {
     }
 
     /**
-     * What is wrong with the value of a setting; null where it is no secret, or refers to one.
+     * Checks for a plaintext secret. Returns null if the setting is not secret, or its value is a reference.
      *
      * @param written what the user typed for the key
-     * @param value null where it comes from elsewhere
-     * @param instead what takes it from a Secret
+     * @param value null if it comes from a Secret or ConfigMap
+     * @param instead the fix, which reads it from a Secret
      */
     public @Nullable Remark secret(String key, String written, @Nullable String value, String instead) {
         Known known = value == null || isReference(value) ? null : find(key);
@@ -155,13 +154,13 @@ public final class ServerSettings {
                 : new Remark(SettingRules.SECRET.as(unknown), "the value of " + written + " is a secret", instead, "");
     }
 
-    /** Whether Kubernetes or the server puts something else there: {@code $(NAME)}, <code>${file:...}</code>. */
+    /** Whether Kubernetes or the server substitutes the value: {@code $(NAME)}, <code>${file:...}</code>. */
     private static boolean isReference(String value) {
         return value.isBlank() || value.contains("$(") || value.contains("${");
     }
 
     /**
-     * What is wrong with the name of a setting; null where the server knows it, and where it is older than the lists.
+     * Checks the name of a setting. Returns null if the server supports it, or if the server is older than the lists.
      *
      * @param written what the user typed, which may be the name of a variable
      * @param version of the server; null where it is not known
@@ -186,8 +185,8 @@ public final class ServerSettings {
     }
 
     /**
-     * What is wrong with the type of a value; null where a server of this version may accept it, and where the type is not
-     * known. It is an error only for a version that the list has.
+     * Checks the type of a value. Returns null if a server of this version may accept it, or if the type is unknown. The
+     * severity is error only for a listed version.
      *
      * @param written what the user typed for the key
      * @param value as the server's parser gets it
@@ -221,7 +220,7 @@ public final class ServerSettings {
         return !possible.isEmpty() && possible.stream().noneMatch(ValueType::isList);
     }
 
-    /** In the listed versions next to this one, or in all where it is not known. */
+    /** Returns the types in the adjacent listed versions, or in all versions if the version is unknown. */
     private List<ValueType> typesOf(String key, @Nullable Version version) {
         Known known = find(key);
         int from = version == null ? 0 : atMost(version);
@@ -229,7 +228,7 @@ public final class ServerSettings {
         return known == null || !known.isIn(from, to) ? List.of() : types.of(known.name(), from, to);
     }
 
-    /** Adds what is said of a variable that is a line of configuration, if anything is. */
+    /** Reports a problem, if there is one, at the variable that holds the setting. */
     public static void report(ServerBase server, String variable, @Nullable Remark remark) {
         if (remark != null) {
             server.reportEnv(remark.rule(), variable, remark.what(), remark.fix());
@@ -245,13 +244,13 @@ public final class ServerSettings {
         boolean isGone = known.last() < from;
         return new Remark(
                 SettingRules.OTHER_VERSION.as(unknown),
-                system + " " + version + " has no setting " + written + ": it is there "
+                system + " " + version + " has no setting " + written + ": it exists "
                         + (isGone ? "until " + versions.get(known.last()) : "since " + versions.get(known.first())),
                 isGone ? "remove it" : "remove it, or use a newer image",
                 "");
     }
 
-    /** The place of the newest listed version that is not newer; the first one where all are. */
+    /** Returns the index of the newest listed version that is not newer, or 0 if all are newer. */
     private int atMost(Version version) {
         int place = 0;
         while (place + 1 < versions.size() && version.isAtLeast(versions.get(place + 1))) {
@@ -261,8 +260,8 @@ public final class ServerSettings {
     }
 
     /**
-     * The place of the oldest listed version that is not older; the last one where all are. Between two listed versions,
-     * a setting may have come or gone.
+     * Returns the index of the oldest listed version that is not older, or the last index if all are older. A setting may
+     * have been added or removed between two listed versions.
      */
     private int atLeast(Version version) {
         int place = atMost(version);
@@ -287,7 +286,7 @@ public final class ServerSettings {
         return null;
     }
 
-    /** The name of a pattern with the word of the key that stands where its star does. */
+    /** Replaces the pattern's star with the corresponding segment of the key. */
     private static String fill(String pattern, String key) {
         int star = pattern.indexOf('*');
         int start = 0;

@@ -11,11 +11,11 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import java.util.Locale;
 
-/** Variables that Kubernetes adds for Services, among those that a server reads. */
+/** Checks for service link variables that a server would read as settings. */
 final class ServiceLinks implements Check {
     private static final Rule COLLISION = Rule.warning(
             "service-link-collision",
-            "the image reads every variable with this prefix as a setting, also those that Kubernetes adds for"
+            "the image reads every variable with this prefix as a setting, including those that Kubernetes injects for"
                     + " Services, and some servers then do not start",
             "kubernetes/kubernetes pkg/kubelet/envvars/envvars.go; confluentinc/cp-docker-images issue 388");
 
@@ -52,7 +52,7 @@ final class ServiceLinks implements Check {
         return Nodes.holds(container, "unset " + prefix);
     }
 
-    /** Only the server that the Service is of reads settings under its name; its clients read single variables. */
+    /** Checks only the Service's own pods: clients read single variables, not a whole prefix. */
     private static void check(ServiceDocument service, String prefix, Workload workload, Inventory all) {
         for (MapNode container : workload.containers()) {
             if (!readsAll(container, all) || unsets(container, prefix)) {

@@ -22,16 +22,15 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-/** What Services publish, and of whom. */
+/** Checks which pods a Service selects and publishes. */
 final class ServiceRules implements Check {
     private static final Rule NOT_PUBLISHED = Rule.warning(
             "headless-missing-publish-not-ready",
-            "the names of pods that are not ready do not resolve, but members must find each other before they are"
-                    + " ready",
+            "the DNS names of unready pods do not resolve, but members must discover each other before they are ready",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go podToEndpoint");
     private static final Rule CLIENTS = Rule.warning(
             "client-service-publishes-not-ready",
-            "clients are sent to pods that are not ready or are stopping",
+            "clients are sent to pods that are unready or terminating",
             "Kubernetes API: ServiceSpec.publishNotReadyAddresses");
     private static final Rule ANNOTATION = Rule.warning(
             "tolerate-unready-annotation",
@@ -43,16 +42,16 @@ final class ServiceRules implements Check {
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go");
     static final Rule FOREIGN = Rule.warning(
             "headless-selects-foreign-pods",
-            "its addresses and SRV records mix pods that most likely do not serve the same thing",
+            "the Service's DNS records mix pods that probably provide different services",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go");
     private static final Rule TYPE = Rule.error(
             "headless-illegal-type",
-            "the API server refuses it: None is for the type ClusterIP only",
+            "the API server rejects the Service: clusterIP None is valid only for the type ClusterIP",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateServiceClusterIPsRelatedFields");
 
     private static final String TOLERATE = "service.alpha.kubernetes.io/tolerate-unready-endpoints";
 
-    /** Parts of names of variables by which members find each other. */
+    /** Parts of the names of peer discovery variables. */
     private static final Pattern FINDS_MEMBERS =
             Pattern.compile("join|seed|peer|members|discover", Pattern.CASE_INSENSITIVE);
 
@@ -73,7 +72,7 @@ final class ServiceRules implements Check {
     }
 
     private static void published(Workload set, ServiceDocument service, Inventory all) {
-        // What is not headless is another finding, with the same cure.
+        // Another rule reports a Service that is not headless.
         if (service.publishesNotReady() || service.hasClusterIp() || set.replicas() < 2) {
             return;
         }
@@ -83,11 +82,11 @@ final class ServiceRules implements Check {
                 named.add(member.ordinal());
             }
         }
-        // Who names one other member only may well wait for it to be ready first.
+        // A member that refers to only one other member may simply wait until that one is ready.
         boolean erlang = ErlangNames.areUnder(service.name(), set);
         boolean looksUp = looksUp(service, set, all);
         if ((named.size() > 1 || erlang || looksUp) && !set.isReadyAtOnce()) {
-            // Of other systems nobody knows here whether the first one becomes ready alone.
+            // For other systems, the first pod may be able to become ready alone.
             boolean needed = looksUp
                     || erlang
                     || Quorum.votersOf(set, all) != null
@@ -96,14 +95,14 @@ final class ServiceRules implements Check {
                     needed ? NOT_PUBLISHED : NOT_PUBLISHED.as(Severity.INFO),
                     "spec.publishNotReadyAddresses",
                     "members of " + set.name()
-                            + (looksUp ? " look each other up by the name " : " call each other by names under ")
+                            + (looksUp ? " discover each other through " : " connect to each other by DNS names under ")
                             + service.name()
-                            + ", which publishes only those that are ready",
+                            + ", which publishes only ready pods",
                     "set publishNotReadyAddresses: true");
         }
     }
 
-    /** Whether a variable for finding members has the Service's own name, behind which DNS has all of them. */
+    /** Whether a peer discovery variable has the Service's name, which resolves to all members. */
     private static boolean looksUp(ServiceDocument service, Workload set, Inventory all) {
         for (MemberAddresses.Token token : all.addresses().others()) {
             MemberAddress.Use use = token.use();
@@ -128,7 +127,7 @@ final class ServiceRules implements Check {
                     hasHeadlessSister(service, all) ? CLIENTS : CLIENTS.as(Severity.INFO),
                     "spec.publishNotReadyAddresses",
                     service.name() + " publishes pods that are not ready",
-                    "leave it out; members need it on their headless Service only");
+                    "remove the field; members need it only on their headless Service");
         }
         if (Nodes.find(document.root(), "metadata", "annotations", TOLERATE) != null && !service.publishesNotReady()) {
             document.report(
@@ -153,15 +152,15 @@ final class ServiceRules implements Check {
             document.report(
                     isForPodsHere(service, all) ? NOTHING : NOTHING.as(Severity.INFO),
                     "spec.selector",
-                    "no pod here has the labels " + service.selector(),
-                    "use the labels of the pods that it is for");
+                    "no pod in these manifests has the labels " + service.selector(),
+                    "use the labels of the pods that it should route to");
         }
         if (service.isHeadless()) {
             foreign(service, sets, served, all);
         }
     }
 
-    /** Whether members have their names from another Service, so that this one is for clients. */
+    /** Whether the members get their DNS names from another Service, so that this one is for clients. */
     private static boolean hasHeadlessSister(ServiceDocument service, Inventory all) {
         for (Workload workload : all.servedBy(service)) {
             if (workload.isStatefulSet() && all.governing(workload) != null) {
@@ -171,7 +170,7 @@ final class ServiceRules implements Check {
         return !service.document().isFromFile();
     }
 
-    /** Whether pods have all labels but one of another name, which a server may give to its leader: Vault does. */
+    /** Whether pods lack only one label key, which a server may add to its leader at runtime, as Vault does. */
     private static boolean isLabelledLater(ServiceDocument service, Inventory all) {
         for (String key : service.selector().keySet()) {
             Map<String, String> rest = new HashMap<>(service.selector());
@@ -185,7 +184,7 @@ final class ServiceRules implements Check {
         return false;
     }
 
-    /** Whether something calls the Service itself, and not one of its pods. */
+    /** Whether a workload refers to the Service itself, and not to one of its pods. */
     private static boolean isCalled(ServiceDocument service, Inventory all) {
         Pattern name = Pattern.compile("(?<![\\w.-])" + Pattern.quote(service.name()) + "(?![\\w-])");
         for (Workload workload : all.workloads()) {
@@ -199,8 +198,8 @@ final class ServiceRules implements Check {
     }
 
     /**
-     * Whether it nearly selects pods that are here. Else it is most likely the Service of a component that is switched off,
-     * or one for pods that a server labels itself.
+     * Whether it nearly selects pods in the input. Otherwise it probably belongs to a disabled component, or selects a
+     * label that a server sets at runtime.
      */
     private static boolean isForPodsHere(ServiceDocument service, Inventory all) {
         if (isLabelledLater(service, all)) {
@@ -245,18 +244,18 @@ final class ServiceRules implements Check {
         return false;
     }
 
-    /** Several sets may share one headless Service, as racks do; each of them names it then. */
+    /** Several StatefulSets, such as racks, may share one headless Service if each has it as serviceName. */
     private static void foreign(ServiceDocument service, List<Workload> sets, List<Workload> served, Inventory all) {
         for (Workload other : served) {
             boolean named = other.isStatefulSet() && other.serviceName().equals(service.name());
             if (!named && !sets.isEmpty()) {
                 service.report(
-                        // Where it only gives the pods their names, others that have names too do no harm.
+                        // If the Service only provides pod DNS names, additional pods do no harm.
                         isCalled(service, all) ? FOREIGN : FOREIGN.as(Severity.INFO),
                         "spec.selector",
                         "the headless Service of " + sets.get(0).document() + " also selects the pods of "
                                 + other.document(),
-                        "use labels that only the set has");
+                        "use labels that only the StatefulSet's pods have");
                 return;
             }
         }

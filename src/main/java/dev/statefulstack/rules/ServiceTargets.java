@@ -17,11 +17,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Whether ports of Services lead to ports of pods. */
+/** Checks that Service ports target container ports. */
 final class ServiceTargets implements Check {
     private static final Rule UNRESOLVED = Rule.warning(
             "service-target-port-unresolved",
-            "the port is silently left out of the endpoints, so connections to it fail",
+            "the port is silently omitted from the endpoints, so connections to it fail",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go FindPort");
     private static final Rule UNDECLARED = Rule.info(
             "service-target-port-undeclared",
@@ -100,8 +100,8 @@ final class ServiceTargets implements Check {
     }
 
     /**
-     * Whether the port is most likely one that the pods open only with another setting, as charts have them: others of the
-     * Service lead somewhere, and no port has nearly the same name.
+     * Whether the port probably belongs to a disabled feature of a chart: other ports of the Service resolve, and no
+     * container port has a similar name.
      */
     private static boolean isOfSwitchedOffFeature(String target, ServiceDocument service, Set<String> names) {
         boolean others = false;

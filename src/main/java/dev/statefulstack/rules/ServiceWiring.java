@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Whether a StatefulSet's pods get their names from the Service that it names. */
+/** Checks that a StatefulSet's pods get DNS names from its governing Service. */
 final class ServiceWiring implements Check {
     private static final Rule MISSING = Rule.error(
             "sts-service-missing",
@@ -27,20 +27,20 @@ final class ServiceWiring implements Check {
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go initIdentity");
     private static final Rule FIELD = Rule.error(
             "service-name-field-illegal",
-            "below Kubernetes 1.33 the API server accepts it, and the kubelet refuses the pods",
+            "before Kubernetes 1.33 the API server accepts the value, and the kubelet rejects the pods",
             "kubernetes/kubernetes pkg/kubelet/kubelet_pods.go GeneratePodHostNameAndDomain");
     private static final Rule NOT_HEADLESS = Rule.warning(
             "sts-service-not-headless",
-            "a Service that is not headless has one virtual address, and whether the names of pods resolve depends"
+            "a Service that is not headless has one cluster IP, and whether pod DNS names resolve depends"
                     + " on the DNS server",
             "Kubernetes DNS specification");
     private static final Rule MISSPELT = Rule.error(
             "cluster-ip-misspelt",
-            "only the exact word None makes a Service headless; with null it silently gets a virtual address",
+            "only the exact value None makes a Service headless; with null it silently gets a cluster IP",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go validateServiceClusterIPsRelatedFields");
     private static final Rule ALIAS = Rule.error(
             "sts-service-external-name",
-            "an alias has no endpoints, so names of pods do not resolve",
+            "an ExternalName Service has no endpoints, so pod DNS names do not resolve",
             "coredns plugin/kubernetes/kubernetes.go findServices");
     private static final Rule NO_SELECTOR = Rule.error(
             "headless-no-selector",
@@ -48,7 +48,7 @@ final class ServiceWiring implements Check {
             "Kubernetes API: ServiceSpec.selector");
     private static final Rule SELECTOR = Rule.error(
             "sts-service-selector-mismatch",
-            "the Service does not publish the pods of the set, so their names do not resolve",
+            "the Service does not select the StatefulSet's pods, so their DNS names do not resolve",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go");
 
     /** Source: kubernetes/kubernetes api/openapi-spec, StatefulSetSpec: required up to 1.32. */
@@ -67,16 +67,16 @@ final class ServiceWiring implements Check {
                         EMPTY.as(isRequired ? Severity.ERROR : weight(set, all)),
                         "spec.serviceName",
                         isRequired
-                                ? "the set names no Service, and the schema of Kubernetes " + version
-                                        + " requires the field: Helm and Argo CD refuse the set"
-                                : "the set names no Service",
+                                ? "the StatefulSet has no serviceName, and the schema of Kubernetes " + version
+                                        + " requires the field: Helm and Argo CD reject the StatefulSet"
+                                : "the StatefulSet has no serviceName",
                         "add a headless Service, and its name as serviceName");
             } else if (!Names.isLabel(name)) {
                 set.report(
                         FIELD,
                         "spec.serviceName",
                         "'" + name + "' is not a valid DNS label",
-                        "name the Service by itself, without namespace or domain");
+                        "use only the Service's name, without namespace or domain");
             } else {
                 check(set, all);
             }
@@ -87,7 +87,7 @@ final class ServiceWiring implements Check {
                 service.report(
                         MISSPELT,
                         "spec.clusterIP",
-                        "clusterIP is '" + address + "', which the API server refuses",
+                        "clusterIP is '" + address + "', which the API server rejects",
                         "write clusterIP: None");
             }
         }
@@ -113,17 +113,17 @@ final class ServiceWiring implements Check {
                     NO_SELECTOR.as(weight(set, all)),
                     "spec.selector",
                     service.name() + " has no selector",
-                    "use the labels of the set's selector");
+                    "use the labels of the StatefulSet's selector");
         } else if (!Workload.selects(selector, set.podLabels())) {
             document.report(
                     SELECTOR,
                     "spec.selector",
                     "the Service selects " + selector + ", and the pods of " + set.name() + " have " + set.podLabels(),
-                    "use the labels of the set's selector");
+                    "use the labels of the StatefulSet's selector");
         }
     }
 
-    /** Built here, the Service is ours as well; in other people's YAML it may come from somewhere else. */
+    /** A stack generates its own Service, but in third-party YAML the Service may be defined elsewhere. */
     private static void missing(Workload set, Inventory all) {
         List<String> own = new ArrayList<>();
         for (ServiceDocument service : all.services()) {
@@ -138,10 +138,10 @@ final class ServiceWiring implements Check {
                 MISSING.as(elsewhere ? weight(set, all) : Severity.ERROR),
                 "spec.serviceName",
                 "there is no Service '" + set.serviceName() + "'",
-                meant.isEmpty() ? "add it, or name one that is there" : "did you mean " + meant + "?");
+                meant.isEmpty() ? "add it, or use the name of an existing Service" : "did you mean " + meant + "?");
     }
 
-    /** An error where members call each other by names; without others a name is of little use. */
+    /** An error if members connect to each other by DNS name. A single pod rarely needs its DNS name. */
     private static Severity weight(Workload set, Inventory all) {
         if (!all.addresses().between(set).isEmpty()) {
             return Severity.ERROR;
@@ -159,7 +159,7 @@ final class ServiceWiring implements Check {
             document.report(
                     MISSPELT,
                     "spec.clusterIP",
-                    "clusterIP is null or empty, so " + service.name() + " gets a virtual address",
+                    "clusterIP is null or empty, so " + service.name() + " gets a cluster IP",
                     "write clusterIP: None");
         } else {
             boolean named = !all.addresses().between(set).isEmpty() || ErlangNames.areUnder(service.name(), set);

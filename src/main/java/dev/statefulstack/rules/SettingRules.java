@@ -4,7 +4,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.redact.Span;
 import java.util.List;
 
-/** What can be wrong with a line of a server's configuration, whichever server it is. */
+/** Rules for the settings of any server. */
 public final class SettingRules {
     private static final String SOURCE =
             "the servers' own lists; tried with Kafka 4.4.0, Cassandra 4.1.10 and 5.0.9, Elasticsearch 8.19.21, Redis 8.2.3,"
@@ -33,18 +33,18 @@ public final class SettingRules {
 
     public static final Rule SECRET = Rule.error(
                     "setting-secret-as-text",
-                    "everybody who can read the manifests, or the repository with them, can read the secret",
+                    "anyone who can read the manifests or their repository can read the secret",
                     "type PASSWORD in Kafka's jars, SecureSetting in those of Elasticsearch")
             .replacing(EnvRules.PASSWORD.id());
 
     private SettingRules() {}
 
-    /** What {@link #SECRET} says of a secret in a ConfigMap. */
+    /** Returns the message of {@link #SECRET} for a secret in a ConfigMap. */
     public static String secretAsText(Span secret) {
         return "a ConfigMap has the secret of " + secret.name() + " as plain text";
     }
 
-    /** Whether the value that a finding is about must not reach a log: a misspelt password is one, too. */
+    /** Whether a finding's value must stay out of logs. A setting with a misspelt name may be a password too. */
     public static boolean hidesValue(Rule rule) {
         return List.of(SECRET.id(), EnvRules.PASSWORD.id(), MISSPELT.id(), OTHER_VERSION.id(), UNKNOWN.id())
                 .contains(rule.id());

@@ -3,14 +3,14 @@ package dev.statefulstack.rules;
 import dev.statefulstack.check.Rule;
 import java.nio.charset.StandardCharsets;
 
-/** How large objects may be, for options too, where the user's line is known. */
+/** Size limits of objects. Stacks also report them, at the user's line. */
 public final class SizeRules {
     /** Bytes of all values of a ConfigMap or a Secret. Source: {@link #CONFIG_MAP}. */
     public static final int MOST = 1 << 20;
 
     public static final Rule CONFIG_MAP = Rule.fatal(
             "config-map-too-large",
-            "the API server refuses a ConfigMap of more than 1 MiB",
+            "the API server rejects a ConfigMap of more than 1 MiB",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidateConfigMap");
 
     private SizeRules() {}

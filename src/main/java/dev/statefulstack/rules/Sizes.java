@@ -9,12 +9,12 @@ import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
-/** Objects that are too large for the API server, or for client-side apply. */
+/** Checks for objects that are too large for the API server, or for client-side apply. */
 public final class Sizes implements Check {
     private static final Rule LARGE = Rule.warning(
             "config-too-large",
             "client-side apply stores the whole object in an annotation, which has at most 262144 bytes; the API"
-                    + " server refuses more than 1 MiB of values",
+                    + " server rejects more than 1 MiB of values",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidateConfigMap; apimachinery kubernetes/kubernetes pkg/api/validation/objectmeta.go");
 
     private static final int ANNOTATIONS = 1 << 18;

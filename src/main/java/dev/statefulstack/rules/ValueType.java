@@ -65,7 +65,7 @@ final class ValueType {
         return numbers.stream().anyMatch(number -> number.isWellFormed(value) && (!inRange || number.isInRange(value)));
     }
 
-    /** What the setting takes, for somebody who wrote this value: {@code true or false}, {@code 1 to 100}. */
+    /** Describes the accepted values, as far as relevant to this one: {@code true or false}, {@code 1 to 100}. */
     String describe(String value) {
         List<String> all = new ArrayList<>();
         numbers.forEach(number -> all.add(number.describe(number.isWellFormed(value))));

@@ -1,4 +1,4 @@
-/** Rules that look at manifests and never change them, whichever server runs in them. */
+/** System-independent checks of manifests, and their rules. They never modify a manifest. */
 @NullMarked
 package dev.statefulstack.rules;
 
