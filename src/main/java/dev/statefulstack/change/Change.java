@@ -179,6 +179,7 @@ public final class Change {
     public static List<Rule> rules() {
         return Rule.in(
                 CommonRules.class,
+                ImageChangeRules.class,
                 StatefulSetChange.class,
                 TemplateChange.class,
                 ServiceAccountKept.class,

@@ -40,7 +40,8 @@ public final class Commands {
             RequirementsCommand.class,
             ImagesCommand.class,
             PlanCommand.class,
-            DoctorCommand.class);
+            DoctorCommand.class,
+            ExplainCommand.class);
 
     final Utf8Stream out;
     final Utf8Stream err;

@@ -505,7 +505,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     @Override
     protected List<Rule> changeRules() {
-        return Rule.in(KafkaChange.class, BrokerChange.class);
+        return Rule.in(KafkaChange.class, BrokerChange.class, RemovedUsers.class);
     }
 
     @Override

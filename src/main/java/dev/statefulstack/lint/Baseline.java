@@ -29,36 +29,38 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Known findings, so that only new ones count. A text file has one on each line:
+ * A file of known findings, so that only new ones count. It has one finding per line:
  *
  * <pre>
- * kafka.yaml: readiness-probe-missing StatefulSet production/kafka spec.template.spec.containers[kafka] # why it stays
+ * kafka.yaml: readiness-probe-missing StatefulSet production/kafka spec.template.spec.containers: 1 finding # why it stays
  * kafka.yaml: sts-service-missing StatefulSet production/kafka spec.serviceName: value 5e1c # why it stays
  * </pre>
  *
- * <p>A line silences one finding with its file, rule and place. With a {@linkplain ValueKeys key}, the value must be the same
- * too. Lines of earlier versions have the message where the key is; it only chooses among several findings at one place.
+ * <p>A line silences one finding with its file, rule and path. With a {@linkplain ValueKeys key}, the value must match too.
+ * Two earlier formats still work. A line that has the message in place of the key also silences one finding; the message only
+ * selects among several. A line that ends after the path silences all findings there.
  */
 final class Baseline {
-    /** A line that is not needed any more does no harm, but may hide the next mistake of its kind. */
-    private static final Rule GONE = Rule.info(
-            "known-finding-gone",
-            "the line would also leave out a new finding of the same rule there",
-            "statefulstack");
+    static final Rule GONE = Rule.fatal(
+                    "known-finding-gone",
+                    "a stale baseline line could hide a new finding of the same rule at the same path",
+                    "statefulstack")
+            .as(Severity.INFO);
 
     private static final String REASON = " # ";
     private static final String HEAD =
-            "# Findings that the lint leaves out, one on each line, with the reason behind the"
-                    + " last #.\n# statefulstack lint --write-baseline PATH... adds those of today.\n";
+            "# Known findings that lint ignores, one per line. The reason follows the last #.\n"
+                    + "# statefulstack lint --write-baseline PATH... adds the current findings.\n";
     private static final String NO_REASON_YET = "known when the lint was introduced";
 
     private static final String KEY = ": value ";
+    private static final String WITHOUT_KEY = ": 1 finding";
     private static final Pattern KEYED = Pattern.compile(".*" + KEY + "([0-9a-f]{" + ValueKeys.DIGITS + "})");
 
     /**
      * A line of the file.
      *
-     * @param text what stands before the reason
+     * @param text the part before the reason
      * @param key empty where the line has none
      */
     private record Line(int number, String text, String key, String reason) {
@@ -73,15 +75,15 @@ final class Baseline {
         }
     }
 
-    /** One mistake. Findings that say the same about the same place share it, and so they share a line. */
+    /** What one line stands for. Findings with the same place, key and message share it. */
     private record Mistake(String place, String key, String message) {
         String text() {
-            return key.isEmpty() ? place : place + KEY + key;
+            return place + (key.isEmpty() ? WITHOUT_KEY : KEY + key);
         }
     }
 
     /**
-     * What the baseline makes of a run.
+     * The result of applying the baseline to a run.
      *
      * @param findings the new findings, and infos about lines that silence nothing
      * @param known for the summary: how many findings are known; empty for none
@@ -102,7 +104,7 @@ final class Baseline {
         return new Baseline(null);
     }
 
-    /** Reads the file. A line that says nothing is a failure: it may be meant to silence something. */
+    /** Reads the file. A malformed line is a failure, because its author expects it to silence something. */
     static Baseline read(Path file) {
         Baseline baseline = new Baseline(file);
         if (!Files.exists(file)) {
@@ -153,13 +155,13 @@ final class Baseline {
         ValueKeys keys = new ValueKeys(findings, documents, redactor);
         Map<Finding, Mistake> mistakes = new LinkedHashMap<>();
         for (Finding finding : findings) {
-            // An unreadable file hides all its other findings, so that is never known.
-            if (!YamlRules.LEAVE_OUT.contains(finding.id())) {
+            if (Lint.canBeInBaseline(finding.id())) {
                 String place = relative(finding.position().file()) + ": " + finding.id() + " " + finding.path();
                 mistakes.put(finding, new Mistake(oneLine(place), keys.of(finding), oneLine(finding.what())));
             }
         }
         Map<Mistake, Line> silenced = match(new LinkedHashSet<>(mistakes.values()));
+        extendToSameValue(mistakes, silenced);
 
         List<Finding> left = new ArrayList<>();
         Set<Mistake> listed = new HashSet<>();
@@ -197,7 +199,7 @@ final class Baseline {
                 all.toString());
     }
 
-    /** Gives each mistake at most one line, and each line at most one mistake. Exact matches choose first. */
+    /** Pairs mistakes with lines, exact matches first. Only a line that ends after the path can serve several mistakes. */
     private Map<Mistake, Line> match(Set<Mistake> mistakes) {
         Set<String> places = new HashSet<>();
         mistakes.forEach(mistake -> places.add(mistake.place()));
@@ -230,7 +232,39 @@ final class Baseline {
                 }
             }
         }
+        Map<String, Line> wholePlaces = new HashMap<>();
+        lines.forEach(line -> wholePlaces.putIfAbsent(line.text(), line));
+        for (Mistake mistake : mistakes) {
+            Line line = wholePlaces.get(mistake.place());
+            if (line != null) {
+                silenced.putIfAbsent(mistake, line);
+            }
+        }
         return silenced;
+    }
+
+    /**
+     * Lets a line also silence the other findings at its place that have the same position or the same value. Whether {@link
+     * SameCause} merges these depends on their messages, so the version that wrote the line may have counted them as one.
+     */
+    private static void extendToSameValue(Map<Finding, Mistake> mistakes, Map<Mistake, Line> silenced) {
+        Map<String, Line> byValue = new HashMap<>();
+        mistakes.forEach((finding, mistake) -> {
+            Line line = silenced.get(mistake);
+            if (line != null) {
+                byValue.putIfAbsent(valueOf(finding, mistake), line);
+            }
+        });
+        mistakes.forEach((finding, mistake) -> {
+            Line line = byValue.get(valueOf(finding, mistake));
+            if (line != null) {
+                silenced.putIfAbsent(mistake, line);
+            }
+        });
+    }
+
+    private static String valueOf(Finding finding, Mistake mistake) {
+        return mistake.key().isEmpty() ? mistake.place() + " " + finding.position() : mistake.text();
     }
 
     /** Places and messages can both contain colons, so only the places of this run tell where a line's place ends. */
@@ -249,7 +283,7 @@ final class Baseline {
                 GONE,
                 name(),
                 new Position(name(), line.number(), 1),
-                "there is no such finding any more: " + line.shown(),
+                "this baseline line matches no finding: " + line.shown(),
                 "remove the line",
                 "");
     }
@@ -258,7 +292,7 @@ final class Baseline {
         return text.replaceAll("\\R", " ").strip();
     }
 
-    /** The files that were looked at in full. */
+    /** Returns the files that were checked completely. */
     private Set<String> read(List<Finding> findings, List<String> files) {
         Set<String> read = new HashSet<>();
         for (String name : files) {
@@ -290,7 +324,7 @@ final class Baseline {
         return parent == null ? absolute : parent;
     }
 
-    /** As seen from the folder of the baseline, so that it holds wherever the lint is started. */
+    /** Relative to the folder of the baseline, so that lines match from any working directory. */
     private String relative(String name) {
         if (name.isEmpty() || name.equals(Lint.STANDARD_INPUT)) {
             return name;
@@ -299,7 +333,7 @@ final class Baseline {
             Path path = FileNames.path(name).toAbsolutePath().normalize();
             return FileNames.text(folder().relativize(path)).replace('\\', '/');
         } catch (InvalidPathException e) {
-            // A text that has a name and is no file.
+            // The name of a string input need not be a valid path.
             return name;
         }
     }

@@ -149,6 +149,16 @@ public final class Lint {
         return List.copyOf(byId().values());
     }
 
+    /** Returns the rules that are about the run itself, not about a manifest, and are therefore not in {@link #rules}. */
+    public static List<Rule> rulesOfTheRun() {
+        return List.of(Baseline.GONE, Checks.FAILED);
+    }
+
+    /** Whether a baseline can silence the rule. An unparsable file hides all its other findings, so it is always reported. */
+    public static boolean canBeInBaseline(String ruleId) {
+        return !YamlRules.LEAVE_OUT.contains(ruleId) && !ruleId.equals(Baseline.GONE.id());
+    }
+
     private Map<String, Rule> byId() {
         Map<String, Rule> rules = new TreeMap<>();
         List<Rule> all = new ArrayList<>(Checks.rules());

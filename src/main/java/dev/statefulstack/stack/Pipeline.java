@@ -1,9 +1,7 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
@@ -11,12 +9,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Watcher;
 import dev.statefulstack.resources.Images;
 import dev.statefulstack.resources.ResourceFactory;
-import dev.statefulstack.rules.AmountRules;
 import dev.statefulstack.rules.Checks;
-import dev.statefulstack.rules.EnvRules;
-import dev.statefulstack.rules.NameRules;
-import dev.statefulstack.rules.PeerRules;
-import dev.statefulstack.rules.PortRules;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -50,7 +43,7 @@ record Pipeline(
         ReleaseChecks.check(settings, report);
         stack.check(settings, report);
         if (Allow.isUsed(settings)) {
-            Allow.check(settings, rules(stack), report);
+            Allow.check(settings, KnownRules.allowableOn(stack), report);
         }
         if (hasUnusable(report.findings())) {
             return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of(), null);
@@ -119,39 +112,5 @@ record Pipeline(
             }
         }
         return false;
-    }
-
-    private static List<Rule> rules(StackBase<?> stack) {
-        List<Rule> rules = new ArrayList<>(Checks.rules());
-        rules.addAll(Rule.in(
-                OptionChecks.class,
-                RepeatedCalls.class,
-                ClientChecks.class,
-                IssuerChecks.class,
-                ReleaseChecks.class,
-                ExtraEnv.class,
-                ImageVersions.class,
-                Edits.class,
-                ContentNames.class,
-                ConfigReaders.class,
-                FluxSubstitution.class,
-                Allow.class,
-                References.class,
-                SharedObjects.class,
-                ForgottenNamespaces.class));
-        rules.addAll(Rule.in(
-                AmountRules.class,
-                EnvRules.class,
-                NameRules.class,
-                ChecksBase.class,
-                PeerRules.class,
-                PortRules.class));
-        rules.addAll(Change.rules());
-        rules.addAll(stack.rules());
-        rules.addAll(stack.changeRules());
-        for (Check check : stack.checks()) {
-            rules.addAll(check.rules());
-        }
-        return rules;
     }
 }

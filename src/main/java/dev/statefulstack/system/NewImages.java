@@ -2,6 +2,7 @@ package dev.statefulstack.system;
 
 import dev.statefulstack.change.Documents;
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.ImageChangeRules;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemRules;
@@ -9,7 +10,6 @@ import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.manifest.Check;
 import dev.statefulstack.manifest.Document;
@@ -27,16 +27,6 @@ import org.jspecify.annotations.Nullable;
  * version rejects the old settings. The latter are the lint findings that the new manifests have and the old ones do not.
  */
 public final class NewImages implements SystemRules {
-    private static final Rule OTHER_SERVER = Rule.error(
-            "members-other-server",
-            "the new server finds the data files of a different product, and most servers read only their own format",
-            "the systems' documentation");
-
-    private static final Rule OLD_SETTINGS = Rule.error(
-            "members-old-settings",
-            "the new version does not support settings that the old one accepted",
-            "the lint rule that the verdict names");
-
     private final List<SystemSpec> systems;
 
     public NewImages(List<SystemSpec> systems) {
@@ -92,7 +82,7 @@ public final class NewImages implements SystemRules {
                 && !set.after().claimTemplates().isEmpty()) {
             verdicts.add(
                     Effect.AT_RISK,
-                    OTHER_SERVER,
+                    ImageChangeRules.OTHER_SERVER,
                     set.pair().spot("spec", "template"),
                     was.name() + " -> " + is.name() + ", with the same volumes",
                     "create a new StatefulSet for " + is.name()
@@ -113,7 +103,7 @@ public final class NewImages implements SystemRules {
                     && !finding.id().startsWith("image-")) {
                 verdicts.add(
                         Effect.AT_RISK,
-                        OLD_SETTINGS,
+                        ImageChangeRules.OLD_SETTINGS,
                         set.pair().spot("spec", "template"),
                         finding.what() + ": " + finding.why() + " [" + finding.id() + "]",
                         finding.fix());

@@ -715,6 +715,6 @@ class ImportTest {
                 .contains(".replicas(3)");
         assertThat(script(set.replace("replicas: 3", "replicas: ${N}")))
                 .doesNotContain(".replicas(")
-                .contains("// Not in the stack:", "// - replicas: the text '${N}' was found");
+                .contains("// Not in the stack:", "// - replicas: the string '${N}' was found");
     }
 }

@@ -260,7 +260,7 @@ class CassandraBadInputTest {
                 warning(
                         GOOD.config("commitlog_periodic_queue_size", "1"),
                         "setting-of-another-version",
-                        "it is there until 4.1"),
+                        "it exists until 4.1"),
                 error(GOOD.config("key_cache_size", "512MB"), "setting-value-invalid", "512MiB"),
                 info(GOOD.config("reporter_of_mine", "1"), "setting-unknown", "reporter_of_mine"),
                 warning(
@@ -446,7 +446,7 @@ class CassandraBadInputTest {
                                 "-c",
                                 "nodetool status | grep -E \"^UN\\s+$(POD_IP)\"")),
                         "probe-command-ref",
-                        "$(POD_IP) becomes an empty text",
+                        "$(POD_IP) becomes an empty string",
                         "${POD_IP}"),
                 error(
                         edited(set ->

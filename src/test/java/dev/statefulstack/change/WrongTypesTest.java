@@ -70,16 +70,16 @@ class WrongTypesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            replicas: 3              | replicas: "3"               | replicas: the text '3' was found
-            replicas: 3              | replicas: "5"               | replicas: the text '5' was found
-            replicas: 3              | replicas: three             | replicas: the text 'three' was found
+            replicas: 3              | replicas: "3"               | replicas: the string '3' was found
+            replicas: 3              | replicas: "5"               | replicas: the string '5' was found
+            replicas: 3              | replicas: three             | replicas: the string 'three' was found
             value: "1"               | value: 1                    | value of GREETING: 1 is read as the number 1
             value: "1"               | value: true                 | value of GREETING: true is read as the boolean true
             value: "1"               | value: yes                  | value of GREETING: yes is read as the boolean true
-            containerPort: 5432      | containerPort: "5432"       | containerPort of sql: the text '5432' was found
+            containerPort: 5432      | containerPort: "5432"       | containerPort of sql: the string '5432' was found
             tier: data               | tier: true                  | tier: true is read as the boolean true
-            command: [run.sh]        | command: run.sh             | command of db: the text 'run.sh' was found
-            port: 5432               | port: "5432"                | port of sql: the text '5432' was found
+            command: [run.sh]        | command: run.sh             | command of db: the string 'run.sh' was found
+            port: 5432               | port: "5432"                | port of sql: the string '5432' was found
             contact: ops             | contact: 1234               | contact: 1234 is read as the number 1234
             mode: "a"                | mode: 1                     | mode: 1 is read as the number 1
             mode: "a"                | mode: on                    | mode: on is read as the boolean true
@@ -109,12 +109,12 @@ class WrongTypesTest {
     void aVariableIsCalledSoWithTheWayToFillItIn() {
         assertThat(with("replicas: 3", "replicas: ${REPLICAS}").steps().get(0).title())
                 .contains(
-                        "${REPLICAS} is a variable that something fills in later", "flux envsubst", "envsubst < FILE");
+                        "${REPLICAS} is an unresolved placeholder", "flux envsubst", "envsubst < FILE");
         assertThat(with("replicas: 3", "replicas: \"{{ .Values.replicas }}\"")
                         .steps()
                         .get(0)
                         .title())
-                .contains("{{ .Values.replicas }} is a variable", "helm template");
+                .contains("{{ .Values.replicas }} is an unresolved placeholder", "helm template");
     }
 
     /** As Flux fills them in: what is the same in both versions has worked so far. */
@@ -129,7 +129,7 @@ class WrongTypesTest {
                 .contains("rolls 1 pod")
                 .contains(
                         "Not compared:\n",
-                        "replicas: one pod is assumed, since ${replicas} is a variable that something fills in later");
+                        "replicas: one pod is assumed, since ${replicas} is an unresolved placeholder");
         String withDefault = old.replace("${replicas}", "${replicas:=3}");
         assertThat(between(withDefault, withDefault.replace("value: \"1\"", "value: \"3\""))
                         .text())
@@ -169,7 +169,7 @@ class WrongTypesTest {
         String variable = MANIFESTS.replace("replicas: 3", "replicas: ${N}");
         assertThat(between(variable, MANIFESTS).verdicts())
                 .singleElement()
-                .satisfies(verdict -> assertThat(verdict.remedy().fix()).contains("${N} is a variable"));
+                .satisfies(verdict -> assertThat(verdict.remedy().fix()).contains("${N} is an unresolved placeholder"));
     }
 
     @Test

@@ -302,7 +302,7 @@ class CustomBadInputTest {
                                 "my-app-headless",
                                 service -> service.getSpec().getPorts().get(0).setPort(80)),
                         "headless-port-differs-from-target",
-                        "the port is 80 and the container's is 8080"),
+                        "port is 80, but targetPort is 8080"),
                 error(edited(container -> container.getPorts().get(0).setName("A")), "port-name-illegal", "'A'"));
     }
 

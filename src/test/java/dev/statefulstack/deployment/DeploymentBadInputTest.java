@@ -80,7 +80,7 @@ class DeploymentBadInputTest {
                 // stopping
                 info(GOOD.kubernetesVersion("1.29"), "drain-needs-sleep-program", "1.29", "40 seconds"),
                 error(GOOD.drain(-1), "seconds-out-of-range", ".drain(-1)"),
-                warning(GOOD.drain(0), "grpc-prestop-too-short", "no container waits"),
+                warning(GOOD.drain(0), "grpc-prestop-too-short", "no container has a preStop sleep"),
                 warning(GOOD.drain(55).grace(60), "grpc-prestop-too-short", "55 seconds", "killed after 60", "65"),
                 warning(GOOD.grace(45), "grpc-prestop-too-short", "40 seconds", "killed after 45"),
                 warning(
@@ -116,7 +116,7 @@ class DeploymentBadInputTest {
                 warning(
                         headless(service -> service.getSpec().getPorts().get(0).setPort(80)),
                         "headless-port-differs-from-target",
-                        "the port is 80 and the container's is 50051"),
+                        "port is 80, but targetPort is 50051"),
                 info(
                         headless(service -> service.getSpec().setSessionAffinity("ClientIP")),
                         "headless-ignored-field",

@@ -242,7 +242,7 @@ class ElasticsearchBadInputTest {
                         GOOD.config("indices.memory.index_bufer_size", "20%"),
                         "setting-misspelt",
                         "did you mean indices.memory.index_buffer_size?"),
-                error(GOOD.config("client.type", "node"), "setting-of-another-version", "it is there until 8.19"),
+                error(GOOD.config("client.type", "node"), "setting-of-another-version", "it exists until 8.19"),
                 error(GOOD.config("http.max_content_length", "200Mi"), "setting-value-invalid", "200mb"),
                 info(GOOD.config("plugin.of.mine", "1"), "setting-unknown", "plugin.of.mine"),
                 error(GOOD.config("index.number_of_replicas", "2"), "es-setting-of-indices", "index template"),

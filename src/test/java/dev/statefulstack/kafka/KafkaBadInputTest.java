@@ -111,12 +111,12 @@ class KafkaBadInputTest {
                         named("k".repeat(45)).dedicatedControllers(3),
                         "sts-name-too-long",
                         "k-controller' has 56 characters",
-                        "use at most 41 for the name '" + "k".repeat(45) + "'"),
+                        "use at most 41 characters for the prefix '" + "k".repeat(45) + "'"),
                 error(
                         named("k".repeat(44)).dedicatedControllers(3),
                         "object-name-illegal",
                         "k-controller-headless' has 64 characters",
-                        "use at most 43 for the name '" + "k".repeat(44) + "'"),
+                        "use at most 43 characters for the prefix '" + "k".repeat(44) + "'"),
                 info(GOOD.replicas(1), "kafka-single-node", "one node votes"),
                 error(GOOD.firstOrdinal(-1), "first-ordinal-out-of-range", "-1"),
                 error(GOOD.firstOrdinal(Integer.MAX_VALUE), "first-ordinal-out-of-range", "2147483647 to 2147483649"),
@@ -490,8 +490,8 @@ class KafkaBadInputTest {
                 error(GOOD.env("POD_NAME", "x"), "env-duplicate-name", "POD_NAME is computed"),
                 error(GOOD.env("1A", "x"), "env-name-illegal", "'1A'"),
                 error(GOOD.env("A B", "x"), "env-name-illegal", "'A B'"),
-                error(GOOD.env("A", "$(B)").env("B", "1"), "env-ref-before-definition", "A holds $(B)"),
-                error(GOOD.env("A", "$(A)"), "env-ref-before-definition", "A holds $(A)"),
+                error(GOOD.env("A", "$(B)").env("B", "1"), "env-ref-before-definition", "A refers to $(B)"),
+                error(GOOD.env("A", "$(A)"), "env-ref-before-definition", "A refers to $(A)"),
                 error(GOOD.env("A", "$(NOWHERE)"), "env-ref-undefined", "$(NOWHERE)", "$$(NOWHERE)"),
                 error(GOOD.env("A", "$(POD_NAME##*-)"), "env-shell-syntax-in-ref", "$(POD_NAME##*-)"),
                 error(GOOD.env("A", (String) null), "null-argument", ".env(\"A\", null)"),
@@ -657,11 +657,11 @@ class KafkaBadInputTest {
                 error(
                         edited(set -> container(set).getEnv().add(0, new EnvVar("A", "$(POD_NAME)", null))),
                         "env-ref-before-definition",
-                        "A holds $(POD_NAME)"),
+                        "A refers to $(POD_NAME)"),
                 error(
                         edited(set -> container(set).getEnv().add(new EnvVar("A", "$(B)", null))),
                         "env-ref-undefined",
-                        "A holds $(B)"),
+                        "A refers to $(B)"),
                 error(
                         edited(set -> container(set)
                                 .getEnv()

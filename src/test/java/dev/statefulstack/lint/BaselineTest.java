@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
+import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.manifest.Check;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A repository with old findings starts green, and stays strict about new ones. */
 class BaselineTest {
@@ -111,9 +116,75 @@ class BaselineTest {
             assertThat(result.baseline())
                     .as("converted lines keep their reasons")
                     .doesNotContain("introduced", "other words")
-                    .contains("kafka.yaml: required-field-missing StatefulSet production/kafka spec.selector # known"
-                            + " since Monday\n");
+                    .contains("kafka.yaml: required-field-missing StatefulSet production/kafka spec.selector: 1 finding"
+                            + " # known since Monday\n");
         }
+    }
+
+    /** Both files were written by {@code lint --write-baseline} of that commit, for the wrong manifest of each rule. */
+    @ParameterizedTest
+    @ValueSource(strings = {"83b1126", "9c5050a"})
+    void anOldBaselineSilencesItsFindingsOfEveryGeneralRule(String commit) throws IOException {
+        Path written = Path.of("src/test/resources/lint/baselines", commit + ".txt");
+        Files.writeString(baseline, Files.readString(written).replace("FOLDER/", folder + File.separator));
+        List<String> lines = Files.readAllLines(written);
+        int silenced = 0;
+        for (String id : RulePairs.ids()) {
+            if (Lint.canBeInBaseline(id) && lines.stream().anyMatch(line -> line.startsWith(id + ".yaml: " + id + " "))) {
+                manifest = folder.resolve(id + ".yaml");
+                Files.writeString(manifest, RulePairs.text(id, "wrong.yaml"));
+                assertThat(lint().findings()).extracting(Finding::id).doesNotContain(id);
+                silenced++;
+            }
+        }
+        assertThat(silenced).isGreaterThan(50);
+    }
+
+    @Test
+    void aLineOf83b1126SilencesAllFindingsAtItsPath() throws IOException {
+        Files.writeString(manifest, service("[{name: a, port: 70000}, {name: b, port: 70001}]"));
+        Files.writeString(baseline, "db.yaml: port-out-of-range Service prod/db spec.ports # old\n");
+        assertThat(lint().findings()).isEmpty();
+        assertThat(lint().baseline().lines()).filteredOn(line -> line.endsWith(" # old")).hasSize(2);
+    }
+
+    @Test
+    void aSecondFindingAtAKnownPathIsNew() throws IOException {
+        Files.writeString(manifest, service("[{name: a, port: 70000}]"));
+        Files.writeString(baseline, lint().baseline());
+        Files.writeString(manifest, service("[{name: a, port: 70000}, {name: b, port: 70001}]"));
+        assertThat(lint().findings()).extracting(Finding::id).containsExactly("port-out-of-range");
+    }
+
+    /** A colon in the message keeps findings from being merged. */
+    @Test
+    void rewordingThatSplitsAMergedFindingKeepsItSilenced() throws IOException {
+        Files.writeString(manifest, service("[{name: a, port: 80}]"));
+        Files.writeString(baseline, linting("a is wrong", "b is missing").baseline());
+        assertThat(Files.readString(baseline)).containsOnlyOnce("reworded");
+        assertThat(linting("a: wrong", "b: missing").findings()).isEmpty();
+        Files.delete(baseline);
+        assertThat(linting("a: wrong", "b: missing").findings()).hasSize(2);
+    }
+
+    private LintResult linting(String... messages) {
+        Check check = all -> {
+            for (String message : messages) {
+                all.documents().get(0).report(Rule.warning("reworded", "why", "source"), "spec", message, "fix");
+            }
+        };
+        return Lint.of(manifest.toString())
+                .with(List.of(check))
+                .baseline(baseline)
+                .run();
+    }
+
+    @Test
+    void gitLabFingerprintsDoNotDependOnTheMessage() throws IOException {
+        Files.writeString(manifest, service("[{name: a, port: 80}]"));
+        String fingerprint = "\"reworded " + manifest + " Service prod/db spec 1\"";
+        assertThat(linting("one wording").gitlab()).contains(fingerprint);
+        assertThat(linting("another: wording").gitlab()).contains(fingerprint);
     }
 
     @Test
@@ -131,7 +202,7 @@ class BaselineTest {
     }
 
     private static String service(String ports) {
-        return "{apiVersion: v1, kind: Service, metadata: {name: db, namespace: prod}, spec: {ports: " + ports + "}}";
+        return "apiVersion: v1\nkind: Service\nmetadata: {name: db, namespace: prod}\nspec: {ports: " + ports + "}\n";
     }
 
     @Test

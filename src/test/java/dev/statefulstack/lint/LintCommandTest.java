@@ -128,7 +128,7 @@ class LintCommandTest {
     void nothingToLookAtIsAFailure() throws IOException {
         write("values.yaml", "replicas: 3\n");
         LintResult result = lint("");
-        assertThat(result.failures()).singleElement().asString().endsWith("there is no manifest");
+        assertThat(result.failures()).singleElement().asString().endsWith("no manifests found");
         assertThat(result.exitCode(Severity.ERROR)).isEqualTo(2);
     }
 
@@ -163,7 +163,7 @@ class LintCommandTest {
                         })
                         .orElseThrow();
         assertThat(wrong.where()).isEqualTo("all.yaml:11:7");
-        assertThat(wrong.what()).isEqualTo("db-1.db-peers, db-2.db-peers: pods of db have their names under db");
+        assertThat(wrong.what()).isEqualTo("db-1.db-peers, db-2.db-peers: the DNS names of the pods of db are under db");
     }
 
     @Test
@@ -211,7 +211,7 @@ class LintCommandTest {
                 .extracting(Finding::path, Finding::why)
                 .containsExactly(tuple(
                         "Service x",
-                        "kubectl before 1.33 refuses the whole file: it takes what begins with { for JSON"));
+                        "kubectl before 1.33 rejects the whole file: it parses a file that starts with { as JSON"));
     }
 
     @Test
@@ -261,8 +261,8 @@ class LintCommandTest {
                   29 |   selector:
                      |   ^
                   in:  Service prod/db spec.selector
-                  why: the Service does not publish the pods of the set, so their names do not resolve
-                  fix: use the labels of the set's selector
+                  why: the Service does not select the StatefulSet's pods, so their DNS names do not resolve
+                  fix: use the labels of the StatefulSet's selector
                 """);
         assertThat(result.text(false))
                 .endsWith("1 error, 0 warnings, " + (result.findings().size() - 1) + " info in 2 manifests\n");

@@ -25,12 +25,12 @@ class DataPlacesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             4.17.4 | /data/bookkeeper     | ''
-            4.17.4 | /opt/bookkeeper/data | mount the claim at /data/bookkeeper
+            4.17.4 | /opt/bookkeeper/data | mount the PVC at /data/bookkeeper
             4.18.0 | /opt/bookkeeper/data | ''
-            4.18.0 | /data/bookkeeper     | mount the claim at /opt/bookkeeper/data
+            4.18.0 | /data/bookkeeper     | mount the PVC at /opt/bookkeeper/data
             latest | /data/bookkeeper     | ''
             latest | /opt/bookkeeper/data | ''
-            latest | /ledgers             | mount the claim at /data/bookkeeper before version 4.18.0, and at /opt/bookkeeper/data from then on
+            latest | /ledgers             | mount the PVC at /data/bookkeeper before version 4.18.0, and at /opt/bookkeeper/data from that version on
             """)
     void theDataDirectoryDependsOnTheVersion(String tag, String mount, String fix) {
         assertThat(StatefulStack.lint().text("a.yaml", SET.formatted(tag, mount)).run().findings().stream()

@@ -78,8 +78,8 @@ class ServerSettingsTest {
                 "4.4.0 | retention.ms | did you mean log.retention.ms?",
                 "4.4.0 | reporter.of.mine | check the name, unless it belongs to a plugin",
                 "3.9.1 | zookeeper.connect | ",
-                "4.0.0 | zookeeper.connect | it is there until 3.9",
-                "4.3.0 | group.streams.max.warmup.replicas | it is there since 4.4",
+                "4.0.0 | zookeeper.connect | it exists until 3.9",
+                "4.3.0 | group.streams.max.warmup.replicas | it exists since 4.4",
                 "4.4.1 | group.streams.max.warmup.replicas | ",
                 "5.0.0 | group.streams.max.warmup.replicas | ",
                 // Before the list begins.

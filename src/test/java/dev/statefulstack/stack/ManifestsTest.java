@@ -128,7 +128,7 @@ class ManifestsTest {
         assertThat(findings(a, b))
                 .extracting(Finding::id, Finding::what)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(
-                        "pvc-name-collision", "a-b and b would share the claims data-a-b-..."));
+                        "pvc-name-collision", "a-b and b would share the PVCs data-a-b-..."));
     }
 
     @Test

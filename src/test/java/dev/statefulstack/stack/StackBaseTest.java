@@ -73,7 +73,7 @@ class StackBaseTest {
         KafkaStack stack = StatefulStack.kafka("kafka").namespace("production").env("1A", "x");
         assertThat(stack.kubernetesVersion("1.31").findings())
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.fix()).endsWith("Kubernetes takes this one from 1.32 on"));
+                .satisfies(finding -> assertThat(finding.fix()).endsWith("Kubernetes accepts this name from 1.32 on"));
         KafkaStack edited = StatefulStack.kafka("kafka")
                 .namespace("production")
                 .edit(

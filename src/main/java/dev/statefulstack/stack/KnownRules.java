@@ -1,0 +1,69 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.change.Change;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.FieldTypes;
+import dev.statefulstack.rules.AmountRules;
+import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.EnvRules;
+import dev.statefulstack.rules.KeyRules;
+import dev.statefulstack.rules.NameRules;
+import dev.statefulstack.rules.PeerRules;
+import dev.statefulstack.rules.PortRules;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists the rules of stacks and environments, for {@code .allow} and for the rule catalog. */
+public final class KnownRules {
+    private KnownRules() {}
+
+    /** Returns the rules that generating the stack can report, alone or as part of an environment. */
+    public static List<Rule> reportedBy(StackBase<?> stack) {
+        List<Rule> rules = new ArrayList<>(Checks.rules());
+        rules.addAll(Rule.in(
+                StackBase.class,
+                OptionChecks.class,
+                RepeatedCalls.class,
+                ClientChecks.class,
+                IssuerChecks.class,
+                ReleaseChecks.class,
+                ExtraEnv.class,
+                ImageVersions.class,
+                Edits.class,
+                ContentNames.class,
+                ConfigReaders.class,
+                FluxSubstitution.class,
+                Allow.class,
+                References.class,
+                SharedObjects.class,
+                ForgottenNamespaces.class));
+        rules.addAll(Rule.in(
+                AmountRules.class,
+                EnvRules.class,
+                NameRules.class,
+                ChecksBase.class,
+                PeerRules.class,
+                PortRules.class));
+        rules.addAll(stack.rules());
+        for (Check check : stack.checks()) {
+            rules.addAll(check.rules());
+        }
+        return rules;
+    }
+
+    /** Returns the rules whose ids the stack's {@code .allow} accepts: also those of {@code plan}. */
+    public static List<Rule> allowableOn(StackBase<?> stack) {
+        List<Rule> rules = reportedBy(stack);
+        rules.addAll(Change.rules());
+        rules.addAll(stack.changeRules());
+        return rules;
+    }
+
+    /** Returns the additional rules for objects that {@code Environment.with} adds. */
+    public static List<Rule> ofAddedObjects() {
+        List<Rule> rules = Rule.in(OwnObject.class, OwnObjects.class, OwnObjectChecks.class, KeyRules.class);
+        rules.addAll(FieldTypes.rules());
+        return rules;
+    }
+}
