@@ -125,7 +125,7 @@ class MainTest {
         Files.writeString(file, RulePairs.text("cluster-ip-misspelt", "wrong.yaml"));
         String path = file.toString();
         assertThat(run("lint", path)).isEqualTo(1);
-        assertThat(out()).startsWith(path + ":7:14: error: clusterIP is 'none', which the API server refuses");
+        assertThat(out()).startsWith(path + ":7:14: error: clusterIP is 'none', which the API server rejects");
         assertThat(err()).isEmpty();
         assertThat(run("lint", "--fail-on", "error", "--format", "sarif", path)).isEqualTo(1);
         Files.writeString(file, RulePairs.text("cluster-ip-misspelt", "right.yaml"));

@@ -52,16 +52,16 @@ class DeploymentBadInputTest {
                 error(
                         GOOD.env("PEERS", Peers.all("{host}")),
                         "peer-expression-malformed",
-                        "pods of a Deployment have no names",
+                        "pods of a Deployment have no ordinals and no stable DNS names",
                         "Peers.service(...)"),
                 error(
                         GOOD.arg("--me=", Peers.self("{host}")),
                         "peer-expression-malformed",
-                        "pods of a Deployment have no names"),
+                        "pods of a Deployment have no ordinals and no stable DNS names"),
                 error(
                         GOOD.file("/a", "@{p}", Map.of("p", Peers.first(1, "{host}"))),
                         "peer-expression-malformed",
-                        "pods of a Deployment have no names"),
+                        "pods of a Deployment have no ordinals and no stable DNS names"),
                 error(
                         GOOD.port("grpc", 50051, Port.Role.PEER),
                         "headless-deploy-no-client-port",
