@@ -47,7 +47,7 @@ final class RabbitMqChecks extends ChecksBase {
                 String what = "'" + plugin.get() + "' is not a valid plugin name";
                 add(LINE, plugin, what, "use a name such as \"rabbitmq_shovel\"");
             } else {
-                known(plugin, PLUGIN + plugin.get(), "plugin " + plugin.get());
+                known(plugin, PLUGIN + plugin.get(), plugin.get());
             }
         }
         for (Setting<String> user : options.given(RabbitMqStack.ADMIN)) {
@@ -86,11 +86,11 @@ final class RabbitMqChecks extends ChecksBase {
     private void known(Setting<?> about, String key, String written) {
         ImageReference image = settings.imageReference();
         Version version = image == null ? null : image.version();
-        ServerSettings.Remark remark = Known.ALL.remark(key, written, version);
+        ServerSettings.Remark remark = Known.ALL.remark(key.startsWith(PLUGIN) ? "plugin" : "setting", key, written, version);
         if (remark == null) {
             return;
         }
-        String what = remark.what().replace("setting plugin", "plugin");
+        String what = remark.what();
         if (remark.meant().isEmpty()) {
             String others = key.startsWith(PLUGIN) ? ", unless the image has it" : ", unless a plugin reads it";
             boolean isUnknown = remark.rule().id().equals(SettingRules.UNKNOWN.id());

@@ -166,14 +166,19 @@ public final class ServerSettings {
      * @param version of the server; null where it is not known
      */
     public @Nullable Remark remark(String key, String written, @Nullable Version version) {
+        return remark("setting", key, written, version);
+    }
+
+    /** Like {@link #remark(String, String, Version)}, for a list entry of another kind, such as a plugin. */
+    public @Nullable Remark remark(String kind, String key, String written, @Nullable Version version) {
         if (version != null && version.major() < versions.get(0).major()) {
             return null;
         }
         Known known = find(key);
         if (known != null && known.instead() == null) {
-            return version == null ? null : otherVersion(known, written, version);
+            return version == null ? null : otherVersion(known, kind + " " + written, version);
         }
-        String what = system + " has no setting " + written;
+        String what = system + " has no " + kind + " " + written;
         String meant = known == null ? nearest(key, version) : known.instead();
         if (meant == null || meant.isEmpty()) {
             return new Remark(SettingRules.UNKNOWN, what, "check the name, unless it belongs to a plugin", "");
@@ -235,7 +240,7 @@ public final class ServerSettings {
         }
     }
 
-    private @Nullable Remark otherVersion(Known known, String written, Version version) {
+    private @Nullable Remark otherVersion(Known known, String subject, Version version) {
         int from = atMost(version);
         int to = atLeast(version);
         if (known.isIn(from, to)) {
@@ -244,7 +249,7 @@ public final class ServerSettings {
         boolean isGone = known.last() < from;
         return new Remark(
                 SettingRules.OTHER_VERSION.as(unknown),
-                system + " " + version + " has no setting " + written + ": it exists "
+                system + " " + version + " has no " + subject + ": it exists "
                         + (isGone ? "until " + versions.get(known.last()) : "since " + versions.get(known.first())),
                 isGone ? "remove it" : "remove it, or use a newer image",
                 "");
