@@ -409,6 +409,11 @@ public final class Snapshot {
         return revision ? Collections.emptyMap() : builds;
     }
 
+    /** Whether Kustomize changes some of the documents on their way to the cluster. */
+    public boolean isTransformed() {
+        return !builds.isEmpty();
+    }
+
     /** Whether it is one of several clusters, so that its folder determines its counterpart. */
     boolean isOneOfSeveral() {
         return files == null;
