@@ -65,6 +65,7 @@ nav:
   - How-to:
       - Prepare for production: production-checklist.md
       - Review changes with plan: plan.md
+      - Apply changes with apply: apply.md
       - Set up CI and GitOps: ci.md
       - Lint existing manifests: lint.md
       - Configure environments: environment.md

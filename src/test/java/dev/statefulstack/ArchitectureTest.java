@@ -37,6 +37,7 @@ class ArchitectureTest {
             "change",
             "doctor",
             "secrets",
+            "apply",
             "stack",
             "script",
             "project",
@@ -95,6 +96,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule secretsKnowNoSystem = room("secrets", "secrets", "change", "manifest", "check", "tree", "yaml", "plan");
 
+    @ArchTest
+    static final ArchRule applyKnowsNoSystem =
+            room("apply", "apply", "secrets", "change", "manifest", "check", "tree", "yaml", "plan");
+
     /** It is an optional dependency, so everything else must work without it. */
     @ArchTest
     static final ArchRule onlyTheCaUsesBouncyCastle = noClasses()
@@ -147,6 +152,7 @@ class ArchitectureTest {
             "change",
             "doctor",
             "secrets",
+            "apply",
             "manifest",
             "check",
             "plan");
@@ -259,7 +265,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theLineIsDataOnly = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".command..", ROOT + ".script..", ROOT + ".maven..", ROOT + ".files..", ROOT + ".secrets..")
+            .resideOutsideOfPackages(ROOT + ".command..", ROOT + ".script..", ROOT + ".maven..", ROOT + ".files..", ROOT + ".secrets..", ROOT + ".apply..")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("java.util.Random")

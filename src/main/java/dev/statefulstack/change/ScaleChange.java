@@ -36,6 +36,13 @@ final class ScaleChange {
             return;
         }
         Difference difference = differences.get(0);
+        // The same members start again after a full stop, so no system has to admit them.
+        if (set.before().replicas() == 0
+                && subject.below("spec", "template").isEmpty()
+                && MemberList.isOf(set.after(), subject.versions().after())) {
+            report(subject, difference, set, contract(set));
+            return;
+        }
         boolean known = false;
         for (SystemRules system : systems) {
             if (system.owns(set.after())) {

@@ -40,6 +40,7 @@ public final class Commands {
             RequirementsCommand.class,
             ImagesCommand.class,
             PlanCommand.class,
+            ApplyCommand.class,
             DoctorCommand.class,
             ExplainCommand.class);
 

@@ -27,7 +27,7 @@ final class ProgressLine implements Progress, AutoCloseable {
 
     /** From Java 22 on there is a console without a terminal as well, and a method that tells. */
     @SuppressWarnings("SystemConsoleNull") // the other case is asked about below
-    private static boolean isTerminal() {
+    static boolean isTerminal() {
         Console console = System.console();
         if (console == null) {
             return false;

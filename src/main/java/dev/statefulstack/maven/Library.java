@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -100,12 +101,22 @@ final class Library implements AutoCloseable {
     /** Runs a command to its end. */
     Outcome run(List<String> command) throws MojoExecutionException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return run(command, out, out);
+    }
+
+    /** The same for a long command, whose output goes to a stream at once, and not into the outcome. */
+    Outcome run(List<String> command, OutputStream live) throws MojoExecutionException {
+        return run(command, live, new ByteArrayOutputStream());
+    }
+
+    private Outcome run(List<String> command, OutputStream target, ByteArrayOutputStream out)
+            throws MojoExecutionException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         ByteArrayOutputStream failure = new ByteArrayOutputStream();
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
-        try (PrintStream outStream = new PrintStream(out, false, StandardCharsets.UTF_8);
+        try (PrintStream outStream = new PrintStream(target, false, StandardCharsets.UTF_8);
                 PrintStream errStream = new PrintStream(err, false, StandardCharsets.UTF_8);
                 PrintStream failureStream = new PrintStream(failure, false, StandardCharsets.UTF_8)) {
             int exitCode =

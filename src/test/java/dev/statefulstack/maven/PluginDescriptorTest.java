@@ -47,6 +47,7 @@ class PluginDescriptorTest {
         assertThat(text(plugin.getDocumentElement(), "goalPrefix")).isEqualTo("statefulstack");
         assertThat(goals())
                 .containsOnlyKeys(
+                        "apply",
                         "check",
                         "generate",
                         "help",
@@ -57,7 +58,8 @@ class PluginDescriptorTest {
                         "plan",
                         "print",
                         "requirements",
-                        "run");
+                        "run",
+                        "secrets");
     }
 
     @Test

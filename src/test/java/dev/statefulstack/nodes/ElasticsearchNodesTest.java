@@ -43,7 +43,6 @@ class ElasticsearchNodesTest {
             scenario.afterEachStage(() -> isGreen(client, 4));
             scenario.update("a fourth member", smaller.replicas(4).yaml());
             scenario.afterEachStage(() -> isGreen(client, 3));
-            scenario.repeats("_cat/allocation", "(?m)^ *[1-9].* elasticsearch-3\\b");
             scenario.update("three again", smaller.yaml());
         }
     }
@@ -56,6 +55,8 @@ class ElasticsearchNodesTest {
         try (Scenario scenario = new Scenario("elasticsearch")) {
             Failures failures = new Failures(scenario, "elasticsearch");
             failures.useDisksThatCanFill("4Gi");
+            // apply generates no password for PVCs that exist already.
+            secrets(scenario, small);
             start(scenario, small.yaml(), 2);
             // The flood-stage watermark needs no write.
             failures.allVolumesFull(() -> {});
@@ -101,8 +102,12 @@ class ElasticsearchNodesTest {
                 + "-elastic --from-literal=password=$PASSWORD");
     }
 
-    static Client client(Scenario scenario, int seconds) throws IOException {
-        return scenario.client("http", "" + seconds, "elastic:a-password", scenario.type("cat ca.crt"));
+    static Client client(Scenario scenario, String stack, int seconds) throws IOException {
+        return scenario.client(
+                "http",
+                "" + seconds,
+                "elastic:" + scenario.secret(stack + "-elastic", "password"),
+                scenario.secret(stack + "-tls", "ca\\\\.crt"));
     }
 
     private static Client start(Scenario scenario) throws IOException {
@@ -110,9 +115,9 @@ class ElasticsearchNodesTest {
     }
 
     private static Client start(Scenario scenario, String yaml, int shardReplicas) throws IOException {
-        secrets(scenario, FOUNDED);
+        scenario.cannotAnswer(NOT_IN_IMAGE);
         scenario.start(yaml);
-        Client client = client(scenario, 30);
+        Client client = client(scenario, "elasticsearch", 30);
         client.ask(
                 "PUT",
                 SERVICE + "/orders",
@@ -120,7 +125,7 @@ class ElasticsearchNodesTest {
                         + ", \"max_result_window\": 100000}}");
         scenario.eventually("the index has its copies", () -> isGreen(client, 3));
         scenario.afterEachStage(() -> isGreen(client, 3));
-        Client writer = client(scenario, 5);
+        Client writer = client(scenario, "elasticsearch", 5);
         scenario.keepWriting(number -> writer.ask("PUT", SERVICE + "/orders/_doc/" + number, "{}"), () -> {
             assertThat(client.ask("POST", SERVICE + "/orders/_refresh")).contains("\"failed\":0");
             return client.ask(

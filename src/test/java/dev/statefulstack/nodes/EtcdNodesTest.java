@@ -43,14 +43,19 @@ class EtcdNodesTest {
         try (Scenario scenario = new Scenario("etcd")) {
             start(scenario);
             scenario.afterEachStage(() -> members(scenario, 4));
-            scenario.update(
+            scenario.updateWithKills(
                     "a fourth member",
                     FOUNDED.replicas(4)
                             .allow("quorum-even", "on the way to five")
-                            .yaml());
+                            .yaml(),
+                    "step 2/");
             scenario.afterEachStage(() -> members(scenario, 3));
             // A member ends when it is removed.
-            scenario.expecting("the container etcd ends").update("three again", FOUNDED.yaml());
+            scenario.expecting("the container etcd ends").updateWithKills("three again", FOUNDED.yaml(), "member remove", "delete pvc");
+            String larger = FOUNDED.storage("100Gi").yaml();
+            scenario.growDisks(larger, "100Gi");
+            scenario.failedUpdateAndRevert(
+                    FOUNDED.storage("100Gi").env("ETCD_HEARTBEAT_INTERVAL", "1s").yaml(), larger);
         }
     }
 
@@ -62,7 +67,6 @@ class EtcdNodesTest {
             // The operator's own etcdctl is that of the image.
             scenario.type("cp /proc/$(pgrep -of '^/usr/local/bin/etcd ')/exe etcdctl; PATH=$PWD:$PATH\n"
                     + Pages.block("etcd", "snapshot save") + "grep -q etcd-2.etcd-headless etcd.db");
-            scenario.repeats("endpoint status", " 3\\.6\\.0 ");
             scenario.update(
                     "back to 3.5", FOUNDED.image("quay.io/coreos/etcd:v3.5.32").yaml());
             assertThat(scenario.type(ETCDCTL + "endpoint status --cluster").lines())

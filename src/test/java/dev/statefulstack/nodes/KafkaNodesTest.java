@@ -56,11 +56,24 @@ class KafkaNodesTest {
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             // The budget still covers the pod that leaves, whose StatefulSet is gone.
             scenario.expecting("the PodDisruptionBudget kafka blocks evictions, although");
-            scenario.update("three again", THREE.yaml());
+            scenario.updateWithKills("three again", THREE.yaml(), "--verify", "unregister");
             assertThat(client.insist("brokers", BOOTSTRAP).split(",")).hasSize(3);
             scenario.stage(
                     "all stop at once",
                     () -> scenario.type("kubectl -n production delete pod kafka-{0,1,2} --grace-period=30"));
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void aKilledUpgradeIsFinalized() throws IOException {
+        try (Scenario scenario = new Scenario("kafka")) {
+            start(scenario, Golden.read("kafka", "combined-apache-3.9-plaintext"));
+            scenario.updateWithKills(
+                    "an upgrade from 3.9 to 4.4", Golden.read("kafka", "combined-apache-4.4-plaintext"), "1/3 updated");
+            assertThat(scenario.type(
+                            IN_FIRST + "/opt/kafka/bin/kafka-features.sh --bootstrap-server localhost:9091 describe"))
+                    .containsPattern("metadata.version.*FinalizedVersionLevel: 4.4");
         }
     }
 
@@ -97,7 +110,6 @@ class KafkaNodesTest {
         scenario.start(yaml);
         Client client = scenario.client("kafka");
         client.ask("create", BOOTSTRAP, "orders");
-        scenario.repeats("--verify", "in progress");
         scenario.afterEachStage(
                 () -> assertThat(client.ask("in-sync", BOOTSTRAP, "orders")).isEqualTo("3/3"));
         Client writer = scenario.client("kafka");

@@ -173,7 +173,7 @@ class MonitoringNodesTest {
                     .password("db-elastic", "password");
             ElasticsearchNodesTest.secrets(run.scenario, stack);
             run.start(stack);
-            Client client = ElasticsearchNodesTest.client(run.scenario, 30);
+            Client client = ElasticsearchNodesTest.client(run.scenario, "db", 30);
             client.insist("PUT", "https://db:9200/orders/_doc/1", "{}");
             run.everyQueryHasData();
             run.anUpdateIsSilent("db");

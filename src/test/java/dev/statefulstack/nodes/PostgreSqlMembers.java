@@ -30,7 +30,6 @@ final class PostgreSqlMembers {
 
     /** Starts the stack {@code shop}, and a client that writes at this address. */
     static PostgreSqlMembers start(Scenario scenario, String yaml, ClientView view) throws IOException {
-        scenario.type(Pages.block("postgresql", "create secret"));
         scenario.start(yaml);
         PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");
         members.keepWriting(view, "password");

@@ -77,6 +77,8 @@ class PostgreSqlNodesTest {
             PostgreSqlStack stack = SMALL.synchronousReplication().storage("1Gi");
             Failures failures = new Failures(scenario, "shop");
             failures.useDisksThatCanFill("1Gi");
+            // apply generates no password for PVCs that exist already.
+            scenario.type(Pages.block(SYSTEM, "create secret"));
             PostgreSqlMembers members = PostgreSqlMembers.start(scenario, stack.yaml(), SHOP.clientView());
             failures.badChangeAndRevert(
                     stack.config("shared_preload_libraries", "pg_stat_statement")

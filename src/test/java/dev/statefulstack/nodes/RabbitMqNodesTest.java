@@ -40,7 +40,7 @@ class RabbitMqNodesTest {
             scenario.afterEachStage(() -> replicas(scenario, 4));
             scenario.update("a fourth node", THREE.replicas(4).yaml());
             scenario.afterEachStage(() -> replicas(scenario, 3));
-            scenario.update("three again", THREE.yaml());
+            scenario.updateWithKills("three again", THREE.yaml(), "forget_cluster_node");
             scenario.typeStepsBetween("3.13.7", "4.0.9");
             // The same password under another key, so that the client goes on.
             scenario.knowsPassword(scenario.secret("rabbitmq", "password"));
@@ -67,6 +67,8 @@ class RabbitMqNodesTest {
             RabbitMqStack small = THREE.storage("1Gi");
             Failures failures = new Failures(scenario, "rabbitmq");
             failures.useDisksThatCanFill("1Gi");
+            // apply generates no password for PVCs that exist already.
+            scenario.type(Pages.block("rabbitmq", "create secret"));
             start(scenario, small.yaml());
             // The disk alarm needs no further writes.
             failures.allVolumesFull(() -> {});
@@ -82,7 +84,6 @@ class RabbitMqNodesTest {
     }
 
     private static void start(Scenario scenario, String yaml) throws IOException {
-        scenario.type(Pages.block("rabbitmq", "create secret"));
         scenario.start(yaml);
         String uri =
                 "amqp://admin:" + scenario.secret("rabbitmq", "password") + "@rabbitmq.production.svc.cluster.local";

@@ -11,9 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -44,10 +42,10 @@ public final class Scenario implements AutoCloseable {
     private final String system;
     private final List<String> images = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
-    private final Map<String, Pattern> repeated = new HashMap<>();
     private final Path folder;
     private final Rounds rounds;
     private final Resident statefulstack;
+    private final Applies applies = new Applies(this);
     private @Nullable Writes writes;
     private Runnable caughtUp = () -> {};
     private String unanswered = "";
@@ -190,8 +188,9 @@ public final class Scenario implements AutoCloseable {
         run("kubectl apply -f " + file("manifests.yaml", yaml)).success();
     }
 
+    /** Runs {@code statefulstack apply}, which creates the Secrets that the test has not. */
     public void start(String yaml) {
-        stage("the first start", () -> apply(yaml));
+        update("the first start", yaml);
     }
 
     public void deleteByForce(String pod) {
@@ -223,8 +222,49 @@ public final class Scenario implements AutoCloseable {
         type(Pages.block("day-2-operations", "delete pvc").replace("cassandra-1", pod));
     }
 
-    /** Goes to other manifests by the steps of {@code plan --live}, word by word. */
+    /** Goes to other manifests with {@code statefulstack apply}. */
     public void update(String what, String yaml) {
+        file("manifests.yaml", yaml);
+        stage(what, applies::run);
+    }
+
+    /** The same, but {@code apply} is killed at each of these lines of its progress, and started again. */
+    public void updateWithKills(String what, String yaml, String... lines) {
+        file("manifests.yaml", yaml);
+        stage(what + ", with a kill", () -> {
+            Stream.of(lines).forEach(applies::killAt);
+            assertThat(applies.run()).contains("This one continues at step");
+        });
+    }
+
+    /** Requests larger volumes, and kills {@code apply} while it waits for them and when it has deleted the StatefulSet. */
+    public void growDisks(String yaml, String size) {
+        file("manifests.yaml", yaml);
+        stage("larger disks, with a kill", () -> {
+            applies.killAt("0/[0-9]+ PVCs");
+            // The volumes are folders, so no driver reports the new capacity.
+            type("kubectl -n production get pvc -o name | xargs kubectl -n production patch --subresource=status"
+                    + " -p '{\"status\": {\"capacity\": {\"storage\": \"" + size + "\"}}}'");
+            applies.killAt("applying 1 object$");
+            applies.run();
+        });
+        assertThat(type("kubectl -n production get statefulsets -o jsonpath={..resources.requests.storage}"))
+                .isEqualTo(size);
+    }
+
+    /** {@code apply} gives up on a change whose first pod does not start, and then reverts it. */
+    public void failedUpdateAndRevert(String bad, String good) {
+        expecting(".*").stage("a failed update and its revert", () -> {
+            Result failed = run("statefulstack apply --yes --timeout 45s " + file("bad.yaml", bad) + " 2>&1 | tee -a apply.log");
+            assertThat(failed.out()).containsSubsequence("$ statefulstack doctor", "cause: ", "no progress for 45 s");
+            assertThat(failed.exitCode()).isOne();
+            file("manifests.yaml", good);
+            assertThat(applies.run()).contains("may be the repair");
+        });
+    }
+
+    /** Goes to other manifests by the steps of {@code plan --live}, word by word. */
+    public void updateByHand(String what, String yaml) {
         update(what, yaml, () -> {});
     }
 
@@ -246,15 +286,10 @@ public final class Scenario implements AutoCloseable {
         prelude = "PASSWORD=" + password + "; exec <<<$PASSWORD\n";
     }
 
-    /** For a step that tells its reader to look: commands with these words are typed again while they print that. */
-    public void repeats(String words, String whilePrinting) {
-        repeated.put(words, Pattern.compile(whilePrinting));
-    }
-
     private void follow(String what, String versions, String withWords, Runnable first) {
         stage(what, () -> {
             first.run();
-            steps(versions, withWords).forEach(this::typeStep);
+            steps(versions, withWords).forEach(this::type);
         });
     }
 
@@ -266,15 +301,6 @@ public final class Scenario implements AutoCloseable {
                 .toList();
         assertThat(commands).as(plan).isNotEmpty();
         return commands;
-    }
-
-    private void typeStep(String command) {
-        String printed = type(command);
-        repeated.forEach((words, unfinished) -> {
-            if (command.contains(words) && unfinished.matcher(printed).find()) {
-                eventually(command, () -> assertThat(type(command)).doesNotContainPattern(unfinished));
-            }
-        });
     }
 
     /** Does something to the system, waits until it has recovered, and checks it. */

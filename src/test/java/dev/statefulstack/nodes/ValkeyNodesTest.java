@@ -56,6 +56,8 @@ class ValkeyNodesTest {
             ValkeyStack stack = THREE.storage("1Gi").cpu("200m").memory("512Mi");
             Failures failures = new Failures(scenario, "cache");
             failures.useDisksThatCanFill("1Gi");
+            // apply generates no password for PVCs that exist already.
+            scenario.type(Pages.block("valkey", "create secret"));
             Client client = start(scenario, stack.yaml());
             keepWriting(scenario, client);
             failures.allVolumesFull(() -> scenario.type("kubectl -n production exec " + primary(client)
@@ -81,7 +83,6 @@ class ValkeyNodesTest {
     }
 
     private static Client start(Scenario scenario, String yaml) throws IOException {
-        scenario.type(Pages.block("valkey", "create secret"));
         scenario.start(yaml);
         Client client = scenario.client("redis", scenario.secret("cache", "password"));
         client.insist("write", SENTINELS, "early", "kept");

@@ -23,7 +23,7 @@ class ZooKeeperNodesTest {
             scenario.afterEachStage(() -> followers(client, 2));
             scenario.deleteByForce(leader(client));
             scenario.drainNodeOf(leader(client));
-            scenario.update("an update", THREE.memory("1536Mi").yaml());
+            scenario.updateByHand("an update", THREE.memory("1536Mi").yaml());
             scenario.loseDisk("zookeeper-0");
         }
     }
@@ -34,7 +34,7 @@ class ZooKeeperNodesTest {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario);
             scenario.afterEachStage(() -> followers(client, 3));
-            scenario.update("a fourth server", THREE.replicas(4).yaml());
+            scenario.updateWithKills("a fourth server", THREE.replicas(4).yaml(), "--for=delete");
             scenario.afterEachStage(() -> followers(client, 2));
             scenario.update("three again", THREE.yaml());
         }

@@ -1,0 +1,154 @@
+package dev.statefulstack.apply;
+
+import dev.statefulstack.change.Cluster;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.secrets.SecretPlan;
+import dev.statefulstack.secrets.SecretStatus.State;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Takes a cluster to the state of some manifests: plans, asks, locks, creates the prerequisites, and runs the steps. */
+public final class Apply {
+    /** The person or CI job that runs the command. */
+    public interface User {
+        /** Whether the plan that was printed may run; false also if nobody can be asked. */
+        boolean approves();
+
+        /** Prints {@code doctor}'s report on a namespace; an empty string is that of the context. */
+        void diagnose(String namespace);
+    }
+
+    private final Cluster cluster;
+    private final Kube kube;
+    private final List<SystemRules> systems;
+    private final Options options;
+    private final User user;
+    private final PrintStream out;
+    private volatile boolean isInterrupted;
+
+    public Apply(Cluster cluster, List<SystemRules> systems, Options options, User user, PrintStream out) {
+        this.cluster = cluster;
+        this.systems = systems;
+        this.options = options;
+        this.user = user;
+        this.out = out;
+        kube = Kube.of(cluster);
+    }
+
+    /**
+     * Returns when the cluster has the manifests and their pods are ready.
+     *
+     * @throws StoppedException otherwise
+     */
+    public void run(Snapshot manifests) {
+        if (manifests.isTransformed()) {
+            throw StoppedException.failed("Kustomize transforms these manifests, so nothing was changed"
+                    + "\n  fix: kubectl kustomize DIRECTORY | statefulstack apply --yes -");
+        }
+        out.println(Printable.line("context: " + (cluster.context().isEmpty() ? "(in-cluster)" : cluster.context())));
+        Target target = new Target(manifests);
+        Survey survey = Survey.of(cluster, kube, target);
+        Planner planner = new Planner(cluster, kube, target, systems);
+        Proposal proposal = planner.propose(survey, options);
+        SecretPlan secrets = SecretPlan.of(target.documents(), systems, cluster);
+
+        out.print(proposal.text());
+        if (!proposal.change().hint().isEmpty() && proposal.resumed() == null) {
+            out.println(proposal.change().hint());
+        }
+        survey.missingNamespaces().forEach(namespace -> out.println(Printable.line("missing  namespace " + namespace)));
+        secrets.in(State.MISSING, State.RENEW, State.MANUAL, State.REFUSED).forEach(out::println);
+        if (proposal.isEmpty()
+                && secrets.in(State.MISSING, State.MANUAL, State.REFUSED).isEmpty()) {
+            return;
+        }
+        proposal.check(options);
+        check(secrets);
+        out.print(proposal.obstacles(options));
+        out.flush();
+        if (!user.approves()) {
+            throw StoppedException.paused("nothing was changed. To apply the plan, answer yes or add --yes");
+        }
+        try {
+            execute(proposal, planner, secrets);
+        } catch (StoppedException e) {
+            // Ctrl-C also reaches kubectl, whose failure is no fault of the cluster.
+            if (!isInterrupted) {
+                e.namespaces().forEach(user::diagnose);
+            }
+            throw e;
+        }
+    }
+
+    private static void check(SecretPlan secrets) {
+        if (!secrets.in(State.REFUSED).isEmpty()) {
+            throw StoppedException.failed(
+                    "nothing was changed, because existing data depends on a Secret that is missing; see above");
+        }
+        if (!secrets.in(State.MANUAL).isEmpty()) {
+            throw StoppedException.paused("nothing was changed, because only you have some values of the Secrets above."
+                    + " Create them, and run the same command");
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // neither task throws, and Lock.check reports a failed renewal
+    private void execute(Proposal proposal, Planner planner, SecretPlan secrets) {
+        ProgressLog log = new ProgressLog(out, Timer.SYSTEM);
+        Survey survey = proposal.survey();
+        survey.missingNamespaces().forEach(namespace -> createNamespace(namespace, log));
+        planner.checkNewNamespaces(survey.missingNamespaces());
+
+        Lock lock = new Lock(kube, Timer.SYSTEM, holder());
+        Thread onInterrupt = new Thread(() -> {
+            isInterrupted = true;
+            lock.close();
+            log.heading("interrupted; run the same command to continue");
+        });
+        Runtime.getRuntime().addShutdownHook(onInterrupt);
+        ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor();
+        try (lock) {
+            long period = Lock.RENEWAL.toSeconds();
+            background.scheduleWithFixedDelay(lock::renew, period, period, TimeUnit.SECONDS);
+            background.scheduleWithFixedDelay(log::heartbeat, period, period, TimeUnit.SECONDS);
+            survey.target().namespaces().forEach(namespace -> lock.acquire(namespace, log));
+            if (!Survey.of(cluster, kube, survey.target()).fingerprint().equals(survey.fingerprint())) {
+                throw StoppedException.failed("the cluster has changed since the plan was made, so no step was run"
+                        + "\n  fix: run the same command again");
+            }
+            proposal.superseded().forEach(entry -> Journal.delete(kube, entry.namespace(), entry.name()));
+            secrets.create(message -> message.lines().forEach(log::heading));
+            Waiter waiter = new Waiter(kube, Timer.SYSTEM, log, user::diagnose);
+            new Execution(proposal, options, kube, lock, log, waiter)
+                    .run(!secrets.in(State.MISSING).isEmpty());
+            log.heading("applied");
+        } finally {
+            background.shutdownNow();
+            removeHook(onInterrupt);
+        }
+    }
+
+    private void createNamespace(String namespace, ProgressLog log) {
+        // With the annotation that a later kubectl apply of a Namespace expects.
+        kube.require("create the namespace " + namespace, "", "", "create", "namespace", "--save-config", "--", namespace);
+        log.heading("created  namespace " + namespace);
+    }
+
+    private static String holder() {
+        return System.getProperty("user.name") + " (pid " + ProcessHandle.current().pid() + ", run "
+                + UUID.randomUUID().toString().substring(0, 8) + ")";
+    }
+
+    private static void removeHook(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException shuttingDown) {
+            // The hook is running.
+        }
+    }
+}

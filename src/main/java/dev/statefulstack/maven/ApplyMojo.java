@@ -1,0 +1,103 @@
+package dev.statefulstack.maven;
+
+import java.util.List;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows the plan for the project's stacks, asks, and runs it with your kubectl. After an interruption, the same goal continues.
+ * It also fails when it pauses for a person.
+ */
+@Mojo(name = "apply", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
+@SuppressWarnings("NullAway.Init") // Maven sets the parameters
+public final class ApplyMojo extends StacksMojoBase {
+    /** Does not ask. It does not cover steps that delete data or end rollback. */
+    @Parameter(property = "statefulstack.yes", defaultValue = "false")
+    private boolean yes;
+
+    /** Also runs steps that delete data, such as the PVCs of removed members. */
+    @Parameter(property = "statefulstack.deleteData", defaultValue = "false")
+    private boolean deleteData;
+
+    /** Also runs steps that make a rollback impossible, such as finalizing a Kafka upgrade. */
+    @Parameter(property = "statefulstack.endRollback", defaultValue = "false")
+    private boolean endRollback;
+
+    /** The ids of steps that you have done by hand. */
+    @Parameter(property = "statefulstack.done")
+    private List<@Nullable String> done;
+
+    /** The rules by which the change may be at risk, although no step removes the risk. */
+    @Parameter(property = "statefulstack.acceptRisk")
+    private List<@Nullable String> acceptRisk;
+
+    /** Disrupts a system even if it is unhealthy, because this change is the repair. */
+    @Parameter(property = "statefulstack.repair", defaultValue = "false")
+    private boolean repair;
+
+    /** Changes objects that Argo CD or Flux manage. Pause the tool first. */
+    @Parameter(property = "statefulstack.ignoreGitops", defaultValue = "false")
+    private boolean ignoreGitops;
+
+    /** For one command, and for a wait without progress, such as 90s or 6h. */
+    @Parameter(property = "statefulstack.timeout", defaultValue = "15m")
+    private String timeout;
+
+    /** The kubectl context. Default: the current one. */
+    @Parameter(property = "statefulstack.context")
+    private @Nullable String context;
+
+    /** The environment that the cluster runs. Required if there are several. */
+    @Parameter(property = "statefulstack.environment")
+    private @Nullable String environment;
+
+    @Override
+    boolean signsCertificates() {
+        return true;
+    }
+
+    @Override
+    String parameter(String option) {
+        return option.equals("environment") ? option : super.parameter(option);
+    }
+
+    @Override
+    void run(Library library) throws MojoExecutionException, MojoFailureException {
+        List<String> command = command("apply");
+        command.addAll(List.of("--yes=" + yes, "--delete-data=" + deleteData, "--end-rollback=" + endRollback));
+        command.addAll(List.of("--repair=" + repair, "--ignore-gitops=" + ignoreGitops, "--timeout=" + timeout));
+        items("done", done, "3fa9c1").forEach(id -> command.add("--done=" + id));
+        items("acceptRisk", acceptRisk, "sts-even-voters").forEach(rule -> command.add("--accept-risk=" + rule));
+        if (context != null) {
+            command.add("--context=" + context);
+        }
+        if (environment != null) {
+            command.add("--environment=" + environment);
+        }
+        // The user must see the plan before the question, also with mvn -q.
+        Library.Outcome outcome = library.run(command, new LineStream(line -> show(asProperties(line))));
+        report(new Library.Outcome(outcome.exitCode(), "", outcome.remarks(), asProperties(outcome.failure())), null);
+    }
+
+    private void show(String line) {
+        try {
+            Documents.write(line + "\n", null, mavenVersion());
+        } catch (MojoExecutionException e) {
+            getLog().warn(e.getMessage());
+        }
+    }
+
+    /** The command's advice names flags, and Maven's users type properties. */
+    static String asProperties(String text) {
+        return text.replaceAll("add --(done|accept-risk) ", "add --$1=")
+                .replace("add --accept-risk", "add -Dstatefulstack.acceptRisk")
+                .replaceAll("add --(done|repair|yes)\\b", "add -Dstatefulstack.$1")
+                .replace("--delete-data", "-Dstatefulstack.deleteData")
+                .replace("--end-rollback", "-Dstatefulstack.endRollback")
+                .replace("--ignore-gitops", "-Dstatefulstack.ignoreGitops");
+    }
+}

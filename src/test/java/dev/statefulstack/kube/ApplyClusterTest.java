@@ -1,0 +1,229 @@
+package dev.statefulstack.kube;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.cassandra.CassandraStack;
+import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.kube.ControlPlane.Result;
+import dev.statefulstack.zookeeper.ZooKeeperStack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code apply} as a process, against a real control plane. No container runs, so each {@code kubectl exec} is only logged. */
+class ApplyClusterTest {
+    private static final ControlPlane CLUSTER = ControlPlane.get();
+
+    /** Logs each call. After the first one that matches {@code $SIGNAL_AFTER}, it signals the process that called it. */
+    private static final String KUBECTL = """
+            #!/bin/bash
+            call="$*"
+            echo "${call//$'\\n'/}" >>calls
+            [[ $call == *' exec '* ]] || "$REAL_KUBECTL" "$@" || exit
+            if [[ -n $SIGNAL_AFTER && $call =~ $SIGNAL_AFTER ]] && mkdir signalled 2>/dev/null; then
+              kill "-$SIGNAL" "$PPID"
+              sleep 1
+            fi
+            """;
+
+    private static final String NEVER_READY = "statefulstack.dev/ready-after";
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void wrapKubectl() throws IOException {
+        Path wrapper = Files.createDirectory(folder.resolve("bin")).resolve("kubectl");
+        assertThat(Files.writeString(wrapper, KUBECTL).toFile().setExecutable(true))
+                .isTrue();
+    }
+
+    private Result run(String commands) {
+        return CLUSTER.run("cd '" + folder + "'; exec 2>&1\n" + commands);
+    }
+
+    private Result apply(String arguments) {
+        return apply("", arguments);
+    }
+
+    private Result apply(String variables, String arguments) {
+        return run("rm -rf signalled; : >calls; export REAL_KUBECTL=$(command -v kubectl) PATH=$PWD/bin:$PATH "
+                + variables + "\nstatefulstack apply " + arguments);
+    }
+
+    private void interrupt(String signal, String after, String arguments) {
+        Result result = apply("SIGNAL=" + signal + " SIGNAL_AFTER='" + after + "'", arguments);
+        assertThat(result.exitCode()).as(result.out()).isEqualTo(signal.equals("KILL") ? 137 : 143);
+    }
+
+    private static String expect(int exitCode, Result result) {
+        assertThat(result.exitCode()).as(result.out()).isEqualTo(exitCode);
+        return result.out();
+    }
+
+    private void running(String namespace, String yaml) throws IOException {
+        write(yaml);
+        expect(
+                0,
+                run("kubectl create namespace " + namespace + "; kubectl apply -f m.yaml; kubectl -n " + namespace
+                        + " rollout status statefulset"));
+    }
+
+    private void write(String yaml) throws IOException {
+        Files.writeString(folder.resolve("m.yaml"), yaml);
+    }
+
+    private List<String> calls() throws IOException {
+        return Files.readAllLines(folder.resolve("calls"));
+    }
+
+    private String get(String namespace, String what) {
+        return expect(0, run("kubectl -n " + namespace + " get --ignore-not-found " + what));
+    }
+
+    private void nothingIsLeft(String namespace) {
+        assertThat(get(namespace, "configmaps,secrets,leases -o name")).doesNotContain("statefulstack-apply");
+    }
+
+    @Test
+    void aScriptBecomesARunningDatabase() throws IOException {
+        Files.writeString(
+                folder.resolve("db.jsh"),
+                Files.readString(Path.of("examples/postgresql.jsh")).replace("production", "apply-new"));
+        assertThat(expect(3, apply("db.jsh")))
+                .contains("context: tests", "missing  namespace apply-new", "apply-new/shop", "add --yes");
+        assertThat(get("apply-new", "namespace apply-new")).isEmpty();
+
+        String printed = expect(0, apply("--yes db.jsh"));
+
+        assertThat(printed).containsSubsequence("step 1/2", "statefulset/shop: 3/3 ready", "applied");
+        assertThat(calls()).allMatch(call -> call.startsWith("--context tests ") || call.equals("config current-context"));
+        String password = get("apply-new", "secret shop -o jsonpath={.data.password} | base64 -d");
+        assertThat(printed + calls()).doesNotContain(password);
+        nothingIsLeft("apply-new");
+        assertThat(expect(0, apply("db.jsh"))).contains("nothing changes");
+    }
+
+    @Test
+    void disksGrowAfterAKillBetweenTheDeletionAndTheApply() throws IOException {
+        ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-disks");
+        running("apply-disks", stack.storage("10Gi").yaml());
+        String pods = get("apply-disks", "pods -o jsonpath={..metadata.uid}");
+        write(stack.storage("20Gi").yaml());
+
+        interrupt("KILL", "cascade=orphan", "--yes m.yaml");
+        assertThat(get("apply-disks", "statefulsets")).isEmpty();
+        assertThat(expect(0, apply("--yes m.yaml"))).contains("continues at step 2", "for the lock of");
+
+        assertThat(calls()).noneMatch(call -> call.contains("patch pvc"));
+        assertThat(get("apply-disks", "pvc -o jsonpath={..capacity.storage}")).isEqualTo("20Gi 20Gi 20Gi");
+        assertThat(get("apply-disks", "pods -o jsonpath={..metadata.uid}")).isEqualTo(pods);
+        nothingIsLeft("apply-disks");
+    }
+
+    @Test
+    void theStepAfterTheManifestsWaitsForItsFlag() throws IOException {
+        KafkaStack kafka = StatefulStack.kafka("kafka").namespace("apply-upgrade").replicas(3);
+        running("apply-upgrade", kafka.image("apache/kafka:4.3.1").yaml());
+        write(kafka.yaml());
+
+        interrupt("TERM", "rollout status", "--yes m.yaml");
+        assertThat(get("apply-upgrade", "leases")).isEmpty();
+        assertThat(expect(3, apply("--yes --delete-data m.yaml"))).contains("paused before step 2", "--end-rollback");
+        assertThat(calls()).noneMatch(call -> call.contains(" exec "));
+        assertThat(get("apply-upgrade", "configmaps -l statefulstack.dev/apply -o yaml"))
+                .contains("step: \"2\"")
+                .doesNotContain("kafka-features");
+
+        expect(0, apply("--yes --end-rollback m.yaml"));
+        assertThat(calls()).filteredOn(call -> call.contains("kafka-features")).hasSize(1);
+        nothingIsLeft("apply-upgrade");
+    }
+
+    @Test
+    void editedOrOutdatedProgressIsNotFollowed() throws IOException {
+        CassandraStack ring = StatefulStack.cassandra("ring").namespace("apply-edited").initialReplicas(3);
+        running("apply-edited", ring.replicas(4).yaml());
+        write(ring.replicas(3).yaml());
+        interrupt("TERM", "decommission", "--yes m.yaml");
+        expect(0, run("""
+                kubectl -n apply-edited patch -p '{"data": {"step": "2", "command": "0"}}' \\
+                  "$(kubectl -n apply-edited get configmaps -l statefulstack.dev/apply -o name)"
+                """));
+
+        assertThat(expect(3, apply("--yes m.yaml"))).contains("remaining steps are dropped", "add --delete-data");
+        assertThat(calls()).anyMatch(call -> call.contains("decommission"));
+
+        // The member is back, so deleting its PVC is no longer the next step.
+        expect(0, run("kubectl -n apply-edited scale statefulset ring --replicas=4"));
+        assertThat(expect(3, apply("--delete-data m.yaml")))
+                .contains("remaining steps are dropped")
+                .doesNotContain("continues at");
+    }
+
+    @Test
+    void aFailedRolloutIsDiagnosedAndItsRevertIsNotBlocked() throws IOException {
+        ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-revert");
+        running("apply-revert", stack.yaml());
+        write(stack.podAnnotation(NEVER_READY, "never").yaml());
+        assertThat(expect(1, apply("--yes --timeout 5s m.yaml")))
+                .contains("$ statefulstack doctor", "zk-2", "stopped at step 1: no progress");
+
+        write(stack.yaml());
+        assertThat(expect(0, apply("--yes m.yaml"))).contains("may be the repair");
+        nothingIsLeft("apply-revert");
+    }
+
+    @Test
+    void refusalsChangeNothing() throws IOException {
+        ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-refused");
+        running("apply-refused", stack.yaml());
+        write(stack.replicas(5).yaml());
+        assertThat(expect(1, apply("--yes m.yaml"))).contains("must not be applied");
+
+        write(stack.memory("3Gi").yaml());
+        expect(0, run("kubectl -n apply-refused label statefulset zk kustomize.toolkit.fluxcd.io/name=apps"));
+        assertThat(expect(1, apply("--yes m.yaml"))).contains("Flux manages StatefulSet apply-refused/zk");
+        assertThat(expect(1, apply("--yes --ignore-gitops --done 123abc m.yaml"))).contains("not a step of this plan");
+        assertThat(expect(2, apply("--timeout 5 m.yaml"))).contains("is not a duration");
+
+        assertThat(get("apply-refused", "statefulset zk -o jsonpath={.metadata.generation}"))
+                .isEqualTo("1");
+        nothingIsLeft("apply-refused");
+    }
+
+    @Test
+    void aManualStepPausesUntilItIsDone() throws IOException {
+        ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-manual");
+        running("apply-manual", stack.image("zookeeper:3.8.4").yaml());
+        write(stack.yaml());
+        Matcher done = Pattern.compile("paused before step 1: it needs a person.* (--done \\w+)")
+                .matcher(expect(3, apply("--yes m.yaml")));
+        assertThat(done.find()).isTrue();
+        nothingIsLeft("apply-manual");
+
+        assertThat(expect(0, apply("--yes " + done.group(1) + " m.yaml"))).contains("skipped", "3/3 ready");
+    }
+
+    /** A full stop is the procedure with the worst state in between: no pod at all. */
+    @Test
+    @Tag("release")
+    void aFullStopContinuesAfterEachOfItsCommands() throws IOException {
+        ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-stop");
+        running("apply-stop", stack.yaml());
+        write(stack.replicas(4).yaml());
+        for (String call : List.of("replicas=0", "for=delete", "rollout status", "get.*statefulset/zk")) {
+            interrupt("TERM", call, "--yes --accept-risk sts-even-voters m.yaml");
+        }
+        assertThat(expect(0, apply("--yes m.yaml"))).contains("continues at step", "4/4 ready");
+        nothingIsLeft("apply-stop");
+    }
+}
