@@ -25,10 +25,10 @@ class EtcdNodesTest {
             scenario.deleteByForce(leader(scenario));
             scenario.drainNodeOf(leader(scenario));
             scenario.update("an update", FOUNDED.yaml());
-            scenario.expecting("the container etcd ends again and again").stage("the disk of etcd-0 is lost", () -> {
+            scenario.expecting("the container etcd keeps exiting").stage("the disk of etcd-0 is lost", () -> {
                 scenario.deleteDisk("etcd-0");
                 scenario.awaitCause(
-                        "pod etcd-0: the container etcd ends again and again.*\\n  why: +the cluster still counts");
+                        "pod etcd-0: the container etcd keeps exiting.*\\n  why: +the cluster still counts");
                 String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
                         .strip();
                 scenario.type(Pages.block("day-2-operations", "member remove").replace(" ID", " " + id));
@@ -51,7 +51,7 @@ class EtcdNodesTest {
                     "step 2/");
             scenario.afterEachStage(() -> members(scenario, 3));
             // A member ends when it is removed.
-            scenario.expecting("the container etcd ends").updateWithKills("three again", FOUNDED.yaml(), "member remove", "delete pvc");
+            scenario.expecting("the container etcd keeps exiting").updateWithKills("three again", FOUNDED.yaml(), "member remove", "delete pvc");
             String larger = FOUNDED.storage("100Gi").yaml();
             scenario.growDisks(larger, "100Gi");
             scenario.failedUpdateAndRevert(
