@@ -134,12 +134,14 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return step(ProcessOptions.JOB.called("jobWith"), name, image, command, name, image);
     }
 
-    /** Use {@link #job}, which generates the same Job. Despite this name, the Job runs again when its template changes. */
+    /** @deprecated Use {@link #job}, which generates the same Job. Despite this name, the Job runs again when its template changes. */
+    @Deprecated
     public S once(String name, String... command) {
         return step(ProcessOptions.JOB.called("once"), name, null, command, name);
     }
 
-    /** Use {@link #jobWith}, which generates the same Job. */
+    /** @deprecated Use {@link #jobWith}, which generates the same Job. */
+    @Deprecated
     public S onceWith(String name, String image, String... command) {
         return step(ProcessOptions.JOB.called("onceWith"), name, image, command, name, image);
     }

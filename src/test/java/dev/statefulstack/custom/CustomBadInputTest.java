@@ -61,7 +61,7 @@ class CustomBadInputTest {
                 error(named(null), "null-argument", "the name null"),
                 error(GOOD.image(null), "null-argument", ".image(null)"),
                 error(GOOD.image("a b"), "image-illegal", "'a b'"),
-                error(GOOD.replicas(0), "replicas-out-of-range", "0 members"),
+                error(GOOD.replicas(0), "replicas-out-of-range", "replica count is 0"),
                 warning(
                         GOOD.env("DB_PASSWORD", "hunter2"),
                         "env-password-as-text",
@@ -107,7 +107,7 @@ class CustomBadInputTest {
                         peers(Peers.all("{host}:{port:peer}")),
                         "peer-expression-malformed",
                         "Peers.all(\"{host}:{port:peer}\")",
-                        "there is no port 'peer'; there are [app]"),
+                        "there is no port 'peer'; the ports are [app]"),
                 error(
                         peers(Peers.all("{hots}")),
                         "peer-expression-malformed",
@@ -119,22 +119,22 @@ class CustomBadInputTest {
                         "peer-expression-malformed",
                         "{ host }: it is not a valid" + " placeholder"),
                 error(peers(Peers.all("{id: {id}}")), "peer-expression-malformed", "{id: {id}", "{{ for a brace"),
-                error(peers(Peers.all("")), "peer-expression-malformed", "it says nothing about a member"),
-                error(peers(Peers.all(null)), "peer-expression-malformed", "Peers.all(null)", "a part of it is null"),
-                error(peers(Peers.all("{id}").separatedBy(null)), "peer-expression-malformed", "a part of it is null"),
+                error(peers(Peers.all("")), "peer-expression-malformed", "the template is empty"),
+                error(peers(Peers.all(null)), "peer-expression-malformed", "Peers.all(null)", "an argument is null"),
+                error(peers(Peers.all("{id}").separatedBy(null)), "peer-expression-malformed", "an argument is null"),
                 error(peers(Peers.all("{id}\ud800")), "peer-expression-malformed", "surrogate"),
-                error(peers(Peers.all("{id}").idBase(-1)), "peer-expression-malformed", "begin at -1", ".idBase(1)"),
-                error(peers(Peers.first(0, "{id}")), "peer-expression-malformed", "the first 0 members"),
-                error(peers(Peers.member(3, "{id}")), "peer-expression-malformed", "no member 3; there are 0 to 2"),
+                error(peers(Peers.all("{id}").idBase(-1)), "peer-expression-malformed", "start at -1", ".idBase(1)"),
+                error(peers(Peers.first(0, "{id}")), "peer-expression-malformed", "the count 0 selects no members"),
+                error(peers(Peers.member(3, "{id}")), "peer-expression-malformed", "no member 3; the ordinals are 0 to 2"),
                 error(
                         peers(Peers.member(0, "{id}")).firstOrdinal(10),
                         "peer-expression-malformed",
-                        "no member 0; there are 10 to 12",
+                        "no member 0; the ordinals are 10 to 12",
                         "Peers.member(10, ...)"),
                 error(
                         peers(Peers.self("{id}")),
                         "peer-expression-malformed",
-                        "not known when the manifest is written",
+                        "not known when the manifest is generated",
                         "Env.Self.ORDINAL"),
                 error(peers(Peers.service("{id}")), "peer-expression-malformed", "{id}"),
                 error(peers(null), "null-argument", ".env(\"PEERS\", null)"),
@@ -146,7 +146,7 @@ class CustomBadInputTest {
                 error(GOOD.arg("--peers=", null), "null-argument", ".arg(\"--peers=\", null)"),
                 error(GOOD.arg(null), "null-argument", ".arg(null)"),
                 error(GOOD.command(), "command-empty", ".command()", "the command is empty"),
-                error(GOOD.command("", "-x"), "command-empty", "the name of the program is empty"),
+                error(GOOD.command("", "-x"), "command-empty", "the program name is empty"),
                 error(GOOD.beforeStop(), "command-empty", ".beforeStop()", "the command is empty"),
                 error(GOOD.command("sh", null), "null-argument", ".command(\"sh\", null)"),
                 error(
@@ -170,7 +170,7 @@ class CustomBadInputTest {
                         "command-empty",
                         ".beforeStart(\"prepare\")",
                         "the command is" + " empty"),
-                error(GOOD.beforeStart("my-app", "true"), "name-illegal", "container of the members has the same name"),
+                error(GOOD.beforeStart("my-app", "true"), "name-illegal", "main container has the same name"),
                 error(GOOD.beforeStart("Prepare", "true"), "name-illegal", "'Prepare'", "63 lower-case"),
                 error(
                         GOOD.beforeStart("prepare", "sh", null),
@@ -183,13 +183,13 @@ class CustomBadInputTest {
                         "image-illegal",
                         ".beforeStartWith(\"fetch\", \"a b\", \"curl\")",
                         "'a b'"),
-                error(GOOD.onceWith("load", null, "curl"), "null-argument", ".onceWith(\"load\", null, \"curl\")"),
-                error(GOOD.once(null, "true"), "null-argument", ".once(null, \"true\")"),
-                error(GOOD.once("x".repeat(48), "true"), "name-illegal", "up to 47"),
+                error(GOOD.jobWith("load", null, "curl"), "null-argument", ".jobWith(\"load\", null, \"curl\")"),
+                error(GOOD.job(null, "true"), "null-argument", ".job(null, \"true\")"),
+                error(GOOD.job("x".repeat(48), "true"), "name-illegal", "up to 47"),
                 error(
-                        GOOD.env("LEVEL", "1").once("create-schema", "/app", "--level=$(LEVEL)"),
+                        GOOD.env("LEVEL", "1").job("create-schema", "/app", "--level=$(LEVEL)"),
                         "env-ref-undefined",
-                        ".once(\"create-schema\", \"/app\", \"--level=$(LEVEL)\")",
+                        ".job(\"create-schema\", \"/app\", \"--level=$(LEVEL)\")",
                         "$(LEVEL)"),
                 // files and directories
                 error(
@@ -198,7 +198,7 @@ class CustomBadInputTest {
                         ".file(\"/a.conf\", \"x=@{peers}...\")",
                         "@{peers}",
                         "Map.of(\"peers\", Peers.all(...))"),
-                error(GOOD.file("/a.conf", "@{peers", Map.of()), "file-mark-unknown", "without an end"),
+                error(GOOD.file("/a.conf", "@{peers", Map.of()), "file-mark-unknown", "without a closing brace"),
                 error(
                         GOOD.file("/a.conf", "x", Map.of("peers", Peers.all("{host}"))),
                         "file-mark-unused",
@@ -210,14 +210,14 @@ class CustomBadInputTest {
                 error(
                         GOOD.file("/a.conf", "@{me}", Map.of("me", Peers.self("{host}"))),
                         "peer-expression-malformed",
-                        "all members read one file",
+                        "all pods read the same file",
                         ".env(name, Peers.self(...))"),
                 error(GOOD.file("a.conf", "x"), "mount-path-illegal", "'a.conf'"),
                 error(GOOD.file("/etc/", "x"), "mount-path-illegal", "'/etc/'"),
                 error(GOOD.secretFolder("/a/b", "x").secretFolder("/a-b", "y"), "mount-path-illegal", "secret-a-b"),
                 error(GOOD.secretFile("/etc/ca.crt", null), "null-argument", ".secretFile(\"/etc/ca.crt\", null)"),
                 error(GOOD.file("/etc/../a", "x"), "mount-path-illegal", "'/etc/../a'"),
-                error(GOOD.file("/etc/ä.conf", "x"), "mount-path-illegal", "not a valid key of a ConfigMap"),
+                error(GOOD.file("/etc/ä.conf", "x"), "mount-path-illegal", "not a valid ConfigMap key"),
                 error(GOOD.file("/etc/a/b", "x").file("/etc/a.b", "y"), "mount-path-illegal", "same key 'etc.a.b'"),
                 error(GOOD.file("/a", "x".repeat(1 << 20)).file("/b", "y"), "config-map-too-large", "1048577 bytes"),
                 error(GOOD.file("/a", "\ud800"), "text-not-unicode", "surrogate"),
@@ -251,26 +251,26 @@ class CustomBadInputTest {
                 error(GOOD.data(null), "null-argument", ".data(null)"),
                 // user
                 warning(Systems.myApp(), "user-unknown", ".user(id)"),
-                error(GOOD.user(0), "user-illegal", "the user is 0"),
+                error(GOOD.user(0), "user-illegal", "the user ID is 0"),
                 error(GOOD.user(-1), "user-illegal", "-1"),
                 error(GOOD.user(1L << 31), "user-illegal", "2147483648"),
                 // probes and time
                 error(
                         GOOD.readiness(Probe.tcp("web")),
                         "probe-port-unknown",
-                        "there is no port 'web'; there are [app]"),
+                        "there is no port 'web'; the ports are [app]"),
                 error(GOOD.liveness(Probe.http("web", "/")), "probe-port-unknown", "'web'", "Port.Role.PROBE"),
                 error(GOOD.startup(Probe.grpc("web")), "probe-port-unknown", "'web'"),
                 error(
                         GOOD.port("gossip", 7000, Port.Role.PEER, Port.Protocol.UDP)
                                 .readiness(Probe.tcp("gossip")),
                         "probe-port-unknown",
-                        "'gossip' is one of UDP",
+                        "'gossip' is a UDP port",
                         "Probe.exec"),
                 error(GOOD.startup(Probe.tcp(null)), "probe-incomplete", "null or empty"),
                 error(GOOD.startup(Probe.http("app", null)), "probe-incomplete", "null or empty"),
                 error(GOOD.startup(Probe.exec("sh", null)), "probe-incomplete", "null or empty"),
-                error(GOOD.startup(Probe.tcp("app").failures(0)), "probe-timing-illegal", "0 failures"),
+                error(GOOD.startup(Probe.tcp("app").failures(0)), "probe-timing-illegal", "failureThreshold is 0"),
                 error(
                         GOOD.readiness(Probe.exec("sh", "-c", "status | grep $(POD_IP)")),
                         "probe-env-ref",
@@ -282,9 +282,9 @@ class CustomBadInputTest {
                 error(GOOD.beforeStop((String[]) null), "null-argument", ".beforeStop(null)"),
                 // majority
                 error(GOOD.majority().replicas(2), "quorum-too-small", ".replicas(2)", ".replicas(3)"),
-                warning(GOOD.majority().replicas(4), "quorum-even", "4 members", ".replicas(5)"),
+                warning(GOOD.majority().replicas(4), "quorum-even", "4 voting members", ".replicas(5)"),
                 warning(GOOD.majority().startInOrder(), "quorum-started-in-order", ".startInOrder()"),
-                warning(GOOD.majority().liveness(Probe.tcp("app")), "quorum-liveness", "the same check"),
+                warning(GOOD.majority().liveness(Probe.tcp("app")), "quorum-liveness", "the same as the readiness probe"),
                 // what an edit can break
                 error(
                         GOOD.arg("--join=", Peers.all("{host}"))

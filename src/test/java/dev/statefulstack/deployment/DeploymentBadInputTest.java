@@ -48,20 +48,20 @@ class DeploymentBadInputTest {
                 // what a Deployment cannot have
                 error(GOOD.storage("1Gi"), "headless-deploy-identity", ".storage(\"1Gi\")", "StatefulStack.of"),
                 error(GOOD.firstOrdinal(1), "headless-deploy-identity", ".firstOrdinal(1)"),
-                error(GOOD.env("ID", Env.Self.ORDINAL), "headless-deploy-identity", "the number of a pod"),
+                error(GOOD.env("ID", Env.Self.ORDINAL), "headless-deploy-identity", "have no ordinal"),
                 error(
                         GOOD.env("PEERS", Peers.all("{host}")),
                         "peer-expression-malformed",
-                        "pods of a Deployment have no ordinals and no stable DNS names",
+                        "pods of a Deployment have no stable names",
                         "Peers.service(...)"),
                 error(
                         GOOD.arg("--me=", Peers.self("{host}")),
                         "peer-expression-malformed",
-                        "pods of a Deployment have no ordinals and no stable DNS names"),
+                        "pods of a Deployment have no stable names"),
                 error(
                         GOOD.file("/a", "@{p}", Map.of("p", Peers.first(1, "{host}"))),
                         "peer-expression-malformed",
-                        "pods of a Deployment have no ordinals and no stable DNS names"),
+                        "pods of a Deployment have no stable names"),
                 error(
                         GOOD.port("grpc", 50051, Port.Role.PEER),
                         "headless-deploy-no-client-port",
@@ -92,7 +92,7 @@ class DeploymentBadInputTest {
                         GOOD.grace(40),
                         "drain-over-grace",
                         ".grace(40)",
-                        "40 seconds to stop, and serves on for the first 40",
+                        "the grace period is 40 seconds, and the drain takes 40 seconds",
                         "call .grace(50)"),
                 error(GOOD.grace(30).kubernetesVersion("1.28"), "drain-over-grace", ".grace(30)"),
                 // names

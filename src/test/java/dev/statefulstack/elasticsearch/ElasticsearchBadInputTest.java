@@ -168,7 +168,7 @@ class ElasticsearchBadInputTest {
                 warning(SPLIT.replicas(1), "es-one-data-node", "there is only one data node"),
                 error(GOOD.dedicatedMasters(0), "es-masters-out-of-range", "0 masters"),
                 error(GOOD.dedicatedMasters(1001), "es-masters-out-of-range", "1001 masters"),
-                error(GOOD.replicas(0), "replicas-out-of-range", "0 members"),
+                error(GOOD.replicas(0), "replicas-out-of-range", "replica count is 0"),
                 error(GOOD.initialReplicas(0), "es-initial-masters-unknown", "0 masters"),
                 error(GOOD.initialReplicas(4), "es-initial-masters-unknown", "3 masters", "would list 4"),
                 error(SPLIT.replicas(9).initialReplicas(5), "es-initial-masters-unknown", "3 masters"),

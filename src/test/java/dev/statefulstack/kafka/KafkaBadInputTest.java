@@ -84,9 +84,9 @@ class KafkaBadInputTest {
                 error(GOOD.kubernetesVersion("1.x"), "kubernetes-version-unknown", "'1.x'"),
                 error(GOOD.kubernetesVersion("1.100"), "kubernetes-version-unknown", "'1.100'"),
                 // members
-                error(GOOD.replicas(0), "replicas-out-of-range", "0 members"),
-                error(GOOD.replicas(-1), "replicas-out-of-range", "-1 members"),
-                error(GOOD.replicas(Integer.MAX_VALUE), "replicas-out-of-range", "2147483647 members"),
+                error(GOOD.replicas(0), "replicas-out-of-range", "replica count is 0"),
+                error(GOOD.replicas(-1), "replicas-out-of-range", "replica count is -1"),
+                error(GOOD.replicas(Integer.MAX_VALUE), "replicas-out-of-range", "replica count is 2147483647"),
                 error(GOOD.replicas(2), "kafka-two-voters", ".replicas(2)", "two nodes vote", ".replicas(3)"),
                 warning(GOOD.replicas(4), "kafka-even-voters", "4 nodes vote"),
                 error(GOOD.replicas(6), "kafka-too-many-voters", "6 nodes vote", ".dedicatedControllers(3)"),
@@ -126,8 +126,8 @@ class KafkaBadInputTest {
                         "kafka-image-unknown",
                         "'example.com/broker:1.0'",
                         "KafkaImage"),
-                error(GOOD.image("apache/kafka"), "kafka-image-unknown", "'apache/kafka'", "write apache/kafka:"),
-                error(GOOD.image("apache/kafka:latest"), "kafka-image-unknown", "write apache/kafka:"),
+                error(GOOD.image("apache/kafka"), "kafka-image-unknown", "'apache/kafka'", "use apache/kafka:"),
+                error(GOOD.image("apache/kafka:latest"), "kafka-image-unknown", "use apache/kafka:"),
                 error(GOOD.image("apache/kafka@sha256:" + "a".repeat(64)), "kafka-image-unknown", "KafkaImage.apache"),
                 error(
                         GOOD.image("bitnami/kafka:4.0.0"),
@@ -449,7 +449,7 @@ class KafkaBadInputTest {
                 error(released("kafka 1"), "name-illegal", "'kafka 1'"),
                 error(released(null), "name-illegal", "''"),
                 warning(released("prod"), "release-name-differs", "'prod-kafka'", "'kafka'"),
-                error(released("kafka").firstOrdinal(1), "release-pods-differ", "count from 0"),
+                error(released("kafka").firstOrdinal(1), "release-pods-differ", "ordinals start at 0"),
                 error(released("kafka").moreBrokers(2), "release-pods-differ", ".moreBrokers(2)"),
                 error(
                         released("kafka").label("app.kubernetes.io/part-of", "shop"),
@@ -467,7 +467,7 @@ class KafkaBadInputTest {
                 error(GOOD.scram("kafka-users", "-a"), "kafka-scram-user-illegal", "'-a'"),
                 error(GOOD.scram("kafka-users", "a", "a"), "kafka-scram-user-illegal", "'a' appears twice"),
                 error(GOOD.scram("Users", "a"), "name-illegal", "not the password"),
-                info(GOOD.scram("alice", "changeme"), "secret-name-unusual", "a Secret called 'alice'"),
+                info(GOOD.scram("alice", "changeme"), "secret-name-unusual", "a Secret named 'alice'"),
                 error(GOOD.scram(null, "a"), "null-argument", ".scram(null, \"a\")"),
                 error(GOOD.scram("kafka-users", (String) null), "null-argument", "null"),
                 error(GOOD.scram("kafka-users", (String[]) null), "null-argument", "null"),
@@ -487,7 +487,7 @@ class KafkaBadInputTest {
                         "the listener CLIENT"),
                 // environment
                 error(GOOD.env("A", "1").env("A", "2"), "env-duplicate-name", "A was set by an earlier call"),
-                error(GOOD.env("POD_NAME", "x"), "env-duplicate-name", "POD_NAME is computed"),
+                error(GOOD.env("POD_NAME", "x"), "env-duplicate-name", "POD_NAME is already generated"),
                 error(GOOD.env("1A", "x"), "env-name-illegal", "'1A'"),
                 error(GOOD.env("A B", "x"), "env-name-illegal", "'A B'"),
                 error(GOOD.env("A", "$(B)").env("B", "1"), "env-ref-before-definition", "A refers to $(B)"),
@@ -583,7 +583,7 @@ class KafkaBadInputTest {
                         "edit-matches-nothing",
                         "PodDisruptionBudget"),
                 error(edited(set -> set.getStatus().setReplicas(1)), "edit-failed", "NullPointerException"),
-                warning(edited(set -> set.getMetadata().getName()), "edit-changes-nothing", "the same after the edit"),
+                warning(edited(set -> set.getMetadata().getName()), "edit-changes-nothing", "did not change the object"),
                 error(GOOD.edit(StatefulSet.class, "kafka", null), "null-argument", "null"),
                 error(
                         GOOD.allow("kafka-two-voter", "x"),
@@ -592,8 +592,8 @@ class KafkaBadInputTest {
                         "kafka-two-voters"),
                 error(GOOD.allow("kafka-two-voters", " "), "allow-without-reason", "the reason is empty"),
                 error(GOOD.allow("name-illegal", "x"), "allow-impossible", "name-illegal"),
-                error(edited(set -> set.getMetadata().setName(null)), "edit-failed", "no name any more"),
-                error(edited(set -> set.setMetadata(null)), "edit-failed", "no name any more"),
+                error(edited(set -> set.getMetadata().setName(null)), "edit-failed", "removed the object's name"),
+                error(edited(set -> set.setMetadata(null)), "edit-failed", "removed the object's name"),
                 error(
                         edited(set -> {
                             throw new AssertionError("mine");

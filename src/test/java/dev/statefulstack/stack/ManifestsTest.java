@@ -81,7 +81,7 @@ class ManifestsTest {
         assertThat(findings.get(0).toString())
                 .containsPattern("error  object-duplicate  kafka  \\(ManifestsTest\\.java:\\d+\\)\n"
                         + "  KafkaStack \\(ManifestsTest\\.java:\\d+\\) and CassandraStack"
-                        + " \\(ManifestsTest\\.java:\\d+\\) are both called kafka in the namespace production\n");
+                        + " \\(ManifestsTest\\.java:\\d+\\) are both named kafka in the namespace production\n");
     }
 
     @Test
