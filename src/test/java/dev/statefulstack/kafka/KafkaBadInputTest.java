@@ -87,17 +87,17 @@ class KafkaBadInputTest {
                 error(GOOD.replicas(0), "replicas-out-of-range", "replica count is 0"),
                 error(GOOD.replicas(-1), "replicas-out-of-range", "replica count is -1"),
                 error(GOOD.replicas(Integer.MAX_VALUE), "replicas-out-of-range", "replica count is 2147483647"),
-                error(GOOD.replicas(2), "kafka-two-voters", ".replicas(2)", "two nodes vote", ".replicas(3)"),
-                warning(GOOD.replicas(4), "kafka-even-voters", "4 nodes vote"),
-                error(GOOD.replicas(6), "kafka-too-many-voters", "6 nodes vote", ".dedicatedControllers(3)"),
+                error(GOOD.replicas(2), "kafka-two-voters", ".replicas(2)", "the KRaft quorum has two voters", ".replicas(3)"),
+                warning(GOOD.replicas(4), "kafka-even-voters", "has 4 voters"),
+                error(GOOD.replicas(6), "kafka-too-many-voters", "has 6 voters", ".dedicatedControllers(3)"),
                 error(GOOD.dedicatedControllers(0), "kafka-controllers-out-of-range", "0 controllers"),
                 error(
                         GOOD.dedicatedControllers(Integer.MAX_VALUE),
                         "kafka-controllers-out-of-range",
                         "2147483647 controllers"),
-                error(GOOD.dedicatedControllers(2), "kafka-two-voters", "two nodes vote", ".dedicatedControllers(3)"),
-                warning(GOOD.dedicatedControllers(4), "kafka-even-voters", "4 nodes vote"),
-                error(GOOD.dedicatedControllers(7), "kafka-too-many-voters", "7 nodes vote"),
+                error(GOOD.dedicatedControllers(2), "kafka-two-voters", "the KRaft quorum has two voters", ".dedicatedControllers(3)"),
+                warning(GOOD.dedicatedControllers(4), "kafka-even-voters", "has 4 voters"),
+                error(GOOD.dedicatedControllers(7), "kafka-too-many-voters", "has 7 voters"),
                 error(
                         GOOD.dedicatedControllers(3).firstOrdinal(10),
                         "kafka-first-ordinal-with-controllers",
@@ -117,7 +117,7 @@ class KafkaBadInputTest {
                         "object-name-illegal",
                         "k-controller-headless' has 64 characters",
                         "use at most 43 characters for the prefix '" + "k".repeat(44) + "'"),
-                info(GOOD.replicas(1), "kafka-single-node", "one node votes"),
+                info(GOOD.replicas(1), "kafka-single-node", "the KRaft quorum has one voter"),
                 error(GOOD.firstOrdinal(-1), "first-ordinal-out-of-range", "-1"),
                 error(GOOD.firstOrdinal(Integer.MAX_VALUE), "first-ordinal-out-of-range", "2147483647 to 2147483649"),
                 // image
@@ -132,7 +132,7 @@ class KafkaBadInputTest {
                 error(
                         GOOD.image("bitnami/kafka:4.0.0"),
                         "kafka-image-unknown",
-                        "'bitnami/kafka:4.0.0' is Bitnami's",
+                        "'bitnami/kafka:4.0.0' is a Bitnami image",
                         "KAFKA_CFG_",
                         "use apache/kafka"),
                 error(GOOD.image("docker.io/bitnamilegacy/kafka:3.9.0"), "kafka-image-unknown", "user 1001"),
@@ -152,7 +152,7 @@ class KafkaBadInputTest {
                 error(
                         GOOD.image("confluentinc/cp-kafka:8.1.0").config("listener.name.a.ssl.protocol", "x"),
                         "kafka-config-key-illegal",
-                        "single letter"),
+                        "single-letter segment"),
                 warning(GOOD.image("apache/kafka:4.5.0"), "kafka-version-untested", "4.5.0"),
                 error(GOOD.image("apache/kafka: 4.4.0"), "image-illegal", "' 4.4.0'".substring(1)),
                 error(GOOD.image(""), "image-illegal", "''"),
@@ -196,7 +196,7 @@ class KafkaBadInputTest {
                 warning(
                         GOOD.metrics(agent("/a.jar").scrapedFrom("monitoring")).withoutNetworkPolicy(),
                         "option-without-effect",
-                        "without network policies everybody"),
+                        "without a NetworkPolicy, every pod"),
                 warning(GOOD.withoutNodeSelector("disk"), "option-without-effect", "no earlier call added 'disk'"),
                 warning(
                         GOOD.config("a.b", "1").withoutConfig("a.c"),
@@ -217,7 +217,7 @@ class KafkaBadInputTest {
                 error(
                         GOOD.metrics(KafkaMetrics.agent("example.com/jmx", "/a.jar")),
                         "kafka-metrics-image-unpinned",
-                        "'example.com/jmx' can be another image tomorrow"),
+                        "'example.com/jmx' is not pinned to a version"),
                 error(
                         GOOD.metrics(KafkaMetrics.agent("example.com/jmx:latest", "/a.jar")),
                         "kafka-metrics-image-unpinned",
@@ -231,7 +231,7 @@ class KafkaBadInputTest {
                         GOOD.metrics(KafkaMetrics.agentOfServerImage("/usr/share/java/*.jar")),
                         "kafka-metrics-agent-illegal",
                         "agentOfServerImage(\"/usr/share/java/*.jar\")"),
-                error(GOOD.metrics(agent("/a.jar").rules(" ")), "kafka-metrics-rules-empty", "the text is empty"),
+                error(GOOD.metrics(agent("/a.jar").rules(" ")), "kafka-metrics-rules-empty", "the rules are empty"),
                 error(GOOD.metrics(agent("/a.jar").rules("x\ud800")), "kafka-metrics-rules-illegal", "surrogate"),
                 error(GOOD.metrics(agent("/a.jar").rules("x\0")), "kafka-metrics-rules-illegal", "NUL"),
                 error(
@@ -257,7 +257,7 @@ class KafkaBadInputTest {
                         "port-duplicate",
                         ".metrics(KafkaMetrics.agent(\"example.com/jmx:1.0.1\", \"/a.jar\").port(9092))",
                         ".clientPort(9092) is the same port"),
-                error(GOOD.listener("METRICS", 9095), "kafka-listener-name-illegal", "METRICS is taken"),
+                error(GOOD.listener("METRICS", 9095), "kafka-listener-name-illegal", "METRICS is reserved"),
                 // ports
                 error(GOOD.clientPort(0), "port-out-of-range", "the port is 0"),
                 error(GOOD.controllerPort(65536), "port-out-of-range", "the port is 65536"),
@@ -301,7 +301,7 @@ class KafkaBadInputTest {
                 error(
                         GOOD.external(ExternalAccess.nodePorts("kafka-{id}.example.com", 31090)),
                         "kafka-external-host-illegal",
-                        "'kafka-{id}.example.com' is not a valid name of a host"),
+                        "'kafka-{id}.example.com' is not a valid host name"),
                 error(
                         GOOD.external(ExternalAccess.nodePorts(null, 31090)),
                         "kafka-external-host-illegal",
@@ -339,9 +339,9 @@ class KafkaBadInputTest {
                         GOOD.external(ExternalAccess.nodePorts("kafka.example.com", 31090)
                                 .keepClientAddress()),
                         "kafka-external-local-node-ports",
-                        "kafka.example.com stands for"),
+                        "nodes behind kafka.example.com"),
                 error(annotated("a b", "x"), "kafka-external-annotation-illegal", "'a b' is not a valid key"),
-                error(annotated(null, "x"), "kafka-external-annotation-illegal", "lacks its key"),
+                error(annotated(null, "x"), "kafka-external-annotation-illegal", "has no key"),
                 error(annotated("a", "\ud800"), "kafka-external-annotation-illegal", "half of a surrogate pair"),
                 error(annotated("a", null), "kafka-external-annotation-illegal", "annotation(\"a\", null)"),
                 error(annotated("a", "{\"b\":1}"), "kafka-external-annotation-illegal", "{{ for a brace"),
@@ -359,7 +359,7 @@ class KafkaBadInputTest {
                                         "kafka",
                                         set -> set.getSpec().setReplicas(4)),
                         "kafka-external-not-served",
-                        "kafka-3 advertises the port 9094, and no Service opens one for it"),
+                        "kafka-3 advertises the port 9094, and no Service exposes a port for it"),
                 error(
                         balancers("kafka-{id}.example.com")
                                 .edit(
@@ -367,7 +367,7 @@ class KafkaBadInputTest {
                                         "kafka-external-1",
                                         service -> service.getSpec().setType("ClusterIP")),
                         "kafka-external-not-served",
-                        "kafka-1 advertises the port 9094, and no Service opens one for it"),
+                        "kafka-1 advertises the port 9094, and no Service exposes a port for it"),
                 error(
                         nodePorts(31090)
                                 .edit(
@@ -378,7 +378,7 @@ class KafkaBadInputTest {
                                                 .get(0)
                                                 .setNodePort(31099)),
                         "kafka-external-not-served",
-                        "kafka-2 advertises the port 31092, and its Service opens 31099"),
+                        "kafka-2 advertises the port 31092, and its Service exposes 31099"),
                 // racks
                 error(
                         GOOD.racksFromZones(),
@@ -391,15 +391,15 @@ class KafkaBadInputTest {
                 error(GOOD.config("broker.rack", "a"), "kafka-config-computed", ".racksFromZones()"),
                 error(GOOD.env("KAFKA_BROKER_RACK", "a"), "kafka-config-computed", ".racksFromZones()"),
                 // listeners
-                error(GOOD.listener("A", 9095), "kafka-listener-name-illegal", "'A'", "2 to 15 capital letters"),
+                error(GOOD.listener("A", 9095), "kafka-listener-name-illegal", "'A'", "2 to 15 upper-case letters"),
                 error(GOOD.listener("", 9095), "kafka-listener-name-illegal", "''"),
                 error(GOOD.listener("analytics", 9095), "kafka-listener-name-illegal", "'analytics'"),
                 error(GOOD.listener("SASL_PLAINTEXT", 9095), "kafka-listener-name-illegal", "'SASL_PLAINTEXT'"),
                 error(GOOD.listener("A".repeat(16), 9095), "kafka-listener-name-illegal", "A".repeat(16)),
                 error(GOOD.listener("SSL", 9095, "tls"), "kafka-listener-name-illegal", "'SSL' ends in SSL"),
                 error(GOOD.listener("CLIENTSSL", 9095), "kafka-listener-name-illegal", "ends in SSL"),
-                error(GOOD.listener("INTERNAL", 9095), "kafka-listener-name-illegal", "INTERNAL is taken"),
-                error(GOOD.listener("KAFKA", 9095), "kafka-listener-name-illegal", "KAFKA is taken"),
+                error(GOOD.listener("INTERNAL", 9095), "kafka-listener-name-illegal", "INTERNAL is reserved"),
+                error(GOOD.listener("KAFKA", 9095), "kafka-listener-name-illegal", "KAFKA is reserved"),
                 error(GOOD.listener("ANALYTICS", 0), "port-out-of-range", "the port is 0"),
                 error(GOOD.listener("ANALYTICS", 9093), "port-duplicate", ".controllerPort(9093) is the same port"),
                 error(
@@ -435,7 +435,7 @@ class KafkaBadInputTest {
                         GOOD.tls("kafka-tls").scram("kafka-users", "a").listener("ANALYTICS", 9095),
                         "kafka-listener-without-users",
                         ".listener(\"ANALYTICS\", 9095)",
-                        "on CLIENT only"),
+                        "on CLIENT and EXTERNAL only"),
                 // passwords
                 error(GOOD.plain("kafka-users"), "kafka-plain-user-illegal", "there is no user"),
                 error(GOOD.plain("kafka-users", "a b"), "kafka-plain-user-illegal", "'a b'"),
@@ -557,7 +557,7 @@ class KafkaBadInputTest {
                         "KAFKA_LOG_RETENTION_HOURS"),
                 error(GOOD.clusterId("short"), "kafka-cluster-id-illegal", "'short'"),
                 error(GOOD.clusterId("-HHPmRBPTXW7rRJ4sWC3_Q"), "kafka-cluster-id-illegal", "'-HHP"),
-                error(GOOD.clusterId("5L6g3nShT-eMCtK--X86sw"), "kafka-cluster-id-public", "constant"),
+                error(GOOD.clusterId("5L6g3nShT-eMCtK--X86sw"), "kafka-cluster-id-public", "default cluster id"),
                 warning(GOOD.clusterId("rHHPmRBPTXW7rRJ4sWC3_R"), "kafka-cluster-id-not-canonical", "3_R"),
                 error(GOOD.clusterId(null), "null-argument", ".clusterId(null)"),
                 // labels and placement
@@ -827,8 +827,8 @@ class KafkaBadInputTest {
     void theFindingsTextIsComplete() {
         assertThat(GOOD.replicas(2).findings().get(0).toString()).matches("""
                         error  kafka-two-voters  kafka: \\.replicas\\(2\\)  \\(KafkaBadInputTest\\.java:\\d+\\)
-                          two nodes vote
-                          why: a majority needs both, so a restart of either stops the cluster
+                          the KRaft quorum has two voters
+                          why: a majority needs both controllers, so restarting either one loses the quorum
                           fix: use \\.replicas\\(3\\), or \\.replicas\\(1\\) for development
                           source: Apache Kafka documentation, KRaft: three or five controllers""");
     }

@@ -28,7 +28,7 @@ class EtcdNodesTest {
             scenario.expecting("the container etcd keeps exiting").stage("the disk of etcd-0 is lost", () -> {
                 scenario.deleteDisk("etcd-0");
                 scenario.awaitCause(
-                        "pod etcd-0: the container etcd keeps exiting.*\\n  why: +the cluster still counts");
+                        "pod etcd-0: the container etcd keeps exiting.*\\n  why: +this member has lost its data");
                 String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
                         .strip();
                 scenario.type(Pages.block("day-2-operations", "member remove").replace(" ID", " " + id));
