@@ -36,4 +36,6 @@ for jar in *[0-9].jar *-all.jar; do
     unzip -l "$jar" "META-INF/$text" > /dev/null || fail "$jar has no META-INF/$text"
   done
 done
+unzip -p ./*-all.jar META-INF/LICENSE.md | grep 'Bouncy Castle' > /dev/null || fail "the jar with all libraries lacks Bouncy Castle's licence"
+grep -A 4 '<artifactId>bcpkix' "$pom" | grep '<optional>true' > /dev/null || fail "users of the library would inherit Bouncy Castle"
 echo "release: $(ls | grep -cvE '\.(asc|md5|sha1)$') files are complete and signed"

@@ -1,5 +1,6 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.change.SystemRules;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -276,6 +277,11 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     @Override
     protected List<Rule> rules() {
         return Rule.in(TopologyChecks.class, CassandraChecks.class, SettingRules.class);
+    }
+
+    @Override
+    protected SystemRules changes() {
+        return Cassandra.SPEC.changes();
     }
 
     @Override

@@ -113,6 +113,7 @@ public final class Change {
         beside.addAll(types.variables());
         List<Aside.Told> asides = Aside.of(before.asides(), beside);
         // Runs last, so that a rollout order from a system's own rules takes precedence.
+        GeneratedSecretChange.check(versions, verdicts);
         SimultaneousRollouts.check(versions, rolling, systems, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
@@ -201,6 +202,7 @@ public final class Change {
                 Applier.class,
                 ClusterState.class,
                 SimultaneousRollouts.class,
+                GeneratedSecretChange.class,
                 ClusterUpgrade.class);
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.secrets.CertificateExpiry;
 import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Program;
@@ -35,7 +36,7 @@ import picocli.CommandLine.ParentCommand;
         name = "doctor",
         description = {
             "Says why StatefulSets do not work now: the cause first, then what follows from it.",
-            "Reads objects and logs with your kubectl, and changes nothing. Secrets are not read."
+            "Reads objects and logs with your kubectl, and changes nothing. Of Secrets, it reads only the certificates of servers."
         },
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
@@ -103,20 +104,24 @@ final class DoctorCommand implements Callable<Integer> {
             }
             Cluster cluster = new Cluster(context, commands.err);
             List<String> problems = new ArrayList<>();
-            Doctor doctor = file == null ? ofCluster(cluster, problems) : ofFile(file, problems);
+            List<Document> objects = new ArrayList<>();
+            Doctor doctor = file == null ? ofCluster(cluster, objects, problems) : ofFile(file, problems);
             if (!doctor.hasSets()) {
                 return refuse(problems.isEmpty() ? none() : String.join("\n", problems));
             }
             List<Question.Answer> answers =
                     asksServers ? inParallel(doctor.questions(), question -> answer(cluster, question)) : List.of();
+            List<CertificateExpiry> certificates =
+                    file == null ? CertificateExpiry.in(objects, Systems.changes(), cluster, problems) : List.of();
             // After df: an error that is logged later than df showed room is still current.
             Doctor.Report report = doctor.report(file == null ? logs(cluster, doctor, problems) : List.of(), answers);
             commands.out.print(report.text());
+            certificates.forEach(expiry -> commands.out.println(Printable.text(expiry.toString())));
             problems.forEach(problem -> commands.out.println(Printable.line("not seen: " + problem)));
             if (!asksServers) {
                 commands.out.println(file == null ? NOT_ASKED : NOT_READ);
             }
-            return report.isHealthy() ? 0 : 1;
+            return report.isHealthy() && certificates.stream().noneMatch(CertificateExpiry::hasExpired) ? 0 : 1;
         } catch (UnusableInputException e) {
             return refuse(e.getMessage());
         }
@@ -156,7 +161,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     /** @param problems gets what kubectl says of kinds that this user may not read */
-    private Doctor ofCluster(Cluster cluster, List<String> problems) {
+    private Doctor ofCluster(Cluster cluster, List<Document> objects, List<String> problems) {
         List<String> get = new ArrayList<>(List.of("get", KINDS, "-o", "yaml"));
         if (namespace != null) {
             get.addAll(List.of("-n", namespace));
@@ -174,8 +179,7 @@ final class DoctorCommand implements Callable<Integer> {
                 unseen.add(kind);
             }
         }
-        List<Document> objects =
-                new ArrayList<>(Snapshot.ofText("kubectl", found.text()).documents());
+        objects.addAll(Snapshot.ofText("kubectl", found.text()).documents());
         // Who may not see it is told so in the report.
         String dns = cluster.run(
                         SECONDS_TO_GET,

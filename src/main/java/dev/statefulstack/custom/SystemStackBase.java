@@ -1,5 +1,6 @@
 package dev.statefulstack.custom;
 
+import dev.statefulstack.change.SystemRules;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -94,6 +95,11 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
     @Override
     protected List<Rule> rules() {
         return Rule.in(getClass(), SystemStackBase.class, QuorumRules.class);
+    }
+
+    @Override
+    protected final SystemRules changes() {
+        return system.changes();
     }
 
     @Override

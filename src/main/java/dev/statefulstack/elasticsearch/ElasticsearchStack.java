@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.change.SystemRules;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -329,6 +330,11 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     @Override
     protected List<Rule> rules() {
         return Rule.in(ElasticsearchChecks.class, MemberChecks.class, ConfigChecks.class, MemoryChecks.class);
+    }
+
+    @Override
+    protected SystemRules changes() {
+        return Elasticsearch.SPEC.changes();
     }
 
     @Override

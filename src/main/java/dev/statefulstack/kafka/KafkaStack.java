@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.change.SystemRules;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -501,6 +502,11 @@ public final class KafkaStack extends StackBase<KafkaStack> {
                 ExternalChecks.class,
                 MetricsChecks.class,
                 SizeRules.class);
+    }
+
+    @Override
+    protected SystemRules changes() {
+        return Kafka.SPEC.changes();
     }
 
     @Override

@@ -64,7 +64,9 @@ public final class Inventory {
                 this.documents.add(document);
             } else if (!onlyWatches) {
                 customResources.add(document);
-                withCustomResources.add(document.namespace());
+                if (!Secrets.isOfSecretOperator(document)) {
+                    withCustomResources.add(document.namespace());
+                }
             }
         }
         workloads = Workload.in(this.documents);

@@ -20,6 +20,11 @@ public final class Secrets {
         };
     }
 
+    /** Whether it is an object of cert-manager or the External Secrets Operator, neither of which creates pods for it. */
+    static boolean isOfSecretOperator(Document document) {
+        return Nodes.text(document.root(), "apiVersion").matches("(cert-manager|(generators\\.)?external-secrets)\\.io/.*");
+    }
+
     /** Whether it is a Certificate of cert-manager. */
     public static boolean isCertificate(Document document) {
         return document.kind().equals("Certificate")

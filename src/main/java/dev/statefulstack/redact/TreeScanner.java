@@ -49,6 +49,9 @@ final class TreeScanner {
             known.addIdentifier(key);
             if (isSecret && !SecretManifests.PUBLIC_FIELDS.contains(key)) {
                 data(value, key, key.equals("data"));
+            } else if (key.equals("secretKeys") && map.get("allowRepeat") != null) {
+                // A Password generator of the External Secrets Operator: these are the names of keys.
+                scan(value);
             } else if (key.equals("binaryData")) {
                 data(value, key, false);
             } else if (value instanceof ScalarNode scalar && IDENTIFIERS.contains(key)) {

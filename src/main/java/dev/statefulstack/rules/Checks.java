@@ -35,6 +35,7 @@ public final class Checks {
                 new ServiceTargets(),
                 new ServiceLinks(),
                 new CalledServices(),
+                new GeneratedPasswords(),
                 new Commands(),
                 new Quorum(),
                 new Rollout(),

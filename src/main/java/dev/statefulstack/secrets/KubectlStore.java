@@ -85,11 +85,13 @@ final class KubectlStore implements SecretStore {
             check(secret, "create", created);
             return "";
         }
+        Object namespace =
+                Json.object("apiVersion", "v1", "kind", "Namespace", "metadata", Json.object("name", secret.namespace()));
         // With the annotation that a later kubectl apply of a Namespace expects.
         check(
                 secret,
                 "create the namespace of",
-                cluster.run(SECONDS, List.of("create", "namespace", "--save-config", "--", secret.namespace())));
+                cluster.run(SECONDS, Json.write(namespace), List.of("create", "--save-config", "-f", "-")));
         check(secret, "create", create(secret));
         return secret.namespace();
     }

@@ -108,6 +108,7 @@ public final class Checklist {
 
     private static String operator(String apiVersion) {
         return switch (group(apiVersion)) {
+            case "external-secrets.io", "generators.external-secrets.io" -> "the External Secrets Operator";
             case "cert-manager.io" -> "cert-manager";
             case "monitoring.coreos.com" -> "the Prometheus Operator";
             default -> "the operator for " + apiVersion;

@@ -65,6 +65,7 @@ final class Common {
 
     static final Option<String> REGISTRY = Option.of("registry");
     static final Option<KeyValue> SINGLE_REGISTRY = Option.of("registry");
+    static final Option<Boolean> EXTERNAL_SECRETS = Option.of("externalSecrets");
     static final Option<Boolean> OPEN_SHIFT = Option.of("openShift");
 
     /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */

@@ -178,8 +178,26 @@ public final class Environment {
         return with(shared.set(Common.MONITORING, Common.monitoring(prometheus), CallSite.ofUser(), prometheus));
     }
 
+    /**
+     * Adds the objects by which the External Secrets Operator generates the servers' passwords, and cert-manager their
+     * certificates from a private CA per stack. A password that exists is never replaced. Secrets that {@link #with(String)} or
+     * {@code .certificateFrom} provide, and those of a Helm release that a stack takes over, are left alone.
+     */
+    public Environment externalSecrets() {
+        return with(shared.set(Common.EXTERNAL_SECRETS, true, CallSite.ofUser()));
+    }
+
     private <T> Environment put(Option<T> option, @Nullable T value, @Nullable Object... arguments) {
         return with(shared.put(option, value, CallSite.ofUser(), arguments));
+    }
+
+    private List<OwnObject> withGeneratedSecrets(List<AnyStack> made) {
+        Setting<Boolean> generates = shared.setting(Common.EXTERNAL_SECRETS);
+        List<OwnObject> all = new ArrayList<>(own);
+        if (generates != null) {
+            all.addAll(GeneratedSecrets.of(made, own, generates.origin()));
+        }
+        return all;
     }
 
     private Environment with(Options changed) {
@@ -233,7 +251,7 @@ public final class Environment {
             made.add(stack instanceof StackBase<?> ours ? ours.within(shared) : stack);
         }
         // Custom objects come first, because they can include a Namespace.
-        List<AnyStack> all = new ArrayList<>(OwnObjects.of(own, made));
+        List<AnyStack> all = new ArrayList<>(OwnObjects.of(withGeneratedSecrets(made), made));
         all.addAll(made);
         return Collections.unmodifiableList(all);
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.change.SystemRules;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
@@ -74,6 +75,11 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Validates the system's options. Values may be invalid, but an option that has a default is never missing. */
     protected abstract void check(Settings settings, Report report);
+
+    /** Returns what {@code plan} knows about the system, such as its credentials; null if the stack is no known system. */
+    protected @Nullable SystemRules changes() {
+        return null;
+    }
 
     /** Returns the system's rules for the {@code plan} command, so that {@link #allow} accepts their IDs. */
     protected List<Rule> changeRules() {

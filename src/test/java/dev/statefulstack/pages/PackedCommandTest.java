@@ -110,6 +110,19 @@ class PackedCommandTest {
     }
 
     @Test
+    void theTrimmedBouncyCastleSignsCertificates() throws Exception {
+        Files.writeString(
+                folder.resolve("tls.yaml"),
+                StatefulStack.kafka("kafka").namespace("shop").tls("kafka-tls").yaml());
+
+        Processes.Result result =
+                statefulstack(Path.of(System.getProperty("java.home")), "secrets", "--print", "--offline", "tls.yaml");
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(result.out()).contains("name: kafka-ca", "name: kafka-tls");
+    }
+
+    @Test
     void aJavaHomeWithoutJavaIsNamed() throws Exception {
         Processes.Result result = statefulstack(folder.resolve("nowhere"), "--version");
 

@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# Prints the paths of the published CRDs for what Environment.externalSecrets() writes. They come from pinned Go modules.
+set -euo pipefail
+cd /
+
+folder() {
+  local found
+  found=$(go mod download -json "$1")
+  grep -qF "\"Sum\": \"$2\"" <<<"$found" || {
+    echo "$1 has another checksum than $2" >&2
+    return 1
+  }
+  sed -n 's/.*"Dir": "\(.*\)".*/\1/p' <<<"$found"
+}
+
+secrets=$(folder github.com/external-secrets/external-secrets@v1.3.2 h1:u2J8RjlHIeF0oZCqtl92adI/uZWUwOesJIDkfql6LqQ=)
+certificates=$(folder github.com/cert-manager/cert-manager@v1.19.6 h1:HxoNU9l0/K3nuNT6lzWpXPj13+fl6nxjNUPJ+8JC+fI=)
+printf '%s\n' "$secrets"/config/crds/bases/{external-secrets.io_externalsecrets,generators.external-secrets.io_passwords}.yaml \
+  "$certificates"/deploy/crds/cert-manager.io_{certificates,issuers}.yaml

@@ -1,0 +1,84 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.PasswordGenerators;
+import dev.statefulstack.manifest.PodReferences;
+import dev.statefulstack.manifest.Secrets;
+import dev.statefulstack.manifest.Workload;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Changes of the objects by which the External Secrets Operator and cert-manager generate Secrets. */
+final class GeneratedSecretChange {
+    static final Rule KEY_NOT_ADDED = Rule.error(
+            "secret-key-not-generated",
+            "the Secret is immutable, so it never gets the key, and pods that need the key do not start",
+            "external-secrets/external-secrets docs/api/externalsecret.md");
+
+    static final Rule NEW_CA = Rule.warning(
+            "secret-certificate-replaced",
+            "cert-manager overwrites the Secret with a certificate of a new CA, which clients and running members do not trust",
+            "statefulstack");
+
+    private GeneratedSecretChange() {}
+
+    static void check(Versions versions, Verdicts verdicts) {
+        PasswordGenerators before = new PasswordGenerators(versions.before().all());
+        PasswordGenerators after = new PasswordGenerators(versions.after().all());
+        Set<String> newCas = new HashSet<>();
+        for (Pair pair : versions.pairs()) {
+            Document old = pair.before();
+            Document now = pair.after();
+            if (old != null && now != null && PasswordGenerators.isImmutable(old)) {
+                newKeys(pair, before.keys(old), after.keys(now), verdicts);
+            } else if (old == null
+                    && pair.kind().equals("Issuer")
+                    && Nodes.find(pair.document().root(), "spec", "ca") != null) {
+                newCas.add(pair.namespace() + "/" + pair.name());
+            }
+        }
+        if (!newCas.isEmpty()) {
+            replacedCertificates(versions, newCas, verdicts);
+        }
+    }
+
+    private static void newKeys(Pair pair, Set<String> old, Set<String> now, Verdicts verdicts) {
+        now.removeAll(old);
+        if (!old.isEmpty() && !now.isEmpty()) {
+            verdicts.add(
+                    Effect.AT_RISK,
+                    KEY_NOT_ADDED,
+                    pair.spot("spec", "target"),
+                    "the Secret " + Secrets.givenBy(pair.document()) + " exists without " + String.join(", ", now),
+                    "put new keys into a Secret of their own. Or recreate the Secret by hand, with its old values and"
+                            + " the new keys, and then allow this rule");
+        }
+    }
+
+    private static void replacedCertificates(Versions versions, Set<String> newCas, Verdicts verdicts) {
+        Set<String> inUse = new HashSet<>();
+        for (Workload set : Workload.statefulSetsIn(versions.before().all())) {
+            PodReferences.in(set.template(), ValueSource.SECRET)
+                    .keySet()
+                    .forEach(secret -> inUse.add(set.namespace() + "/" + secret));
+        }
+        for (Pair pair : versions.pairs()) {
+            Document document = pair.document();
+            String secret = Secrets.givenBy(document);
+            if (pair.before() == null
+                    && Secrets.isCertificate(document)
+                    && newCas.contains(pair.namespace() + "/" + Nodes.text(document.root(), "spec", "issuerRef", "name"))
+                    && inUse.contains(pair.namespace() + "/" + secret)) {
+                verdicts.add(
+                        Effect.AT_RISK,
+                        NEW_CA,
+                        pair.spot("spec", "issuerRef"),
+                        "running pods use the Secret " + secret,
+                        "issue it from the CA that clients trust, with .certificateFrom(...). Or plan downtime: restart"
+                                + " all members together, and give clients the new ca.crt");
+            }
+        }
+    }
+}

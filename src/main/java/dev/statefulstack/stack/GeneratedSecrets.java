@@ -1,0 +1,216 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.change.Credential.Format;
+import dev.statefulstack.change.SecretNeed;
+import dev.statefulstack.change.SecretNeeds;
+import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.check.Finding;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.yaml.Json;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects by which the External Secrets Operator and cert-manager generate what {@code statefulstack secrets} would. They
+ * belong to the environment, because several stacks may share one Secret.
+ *
+ * <p>Sources: external-secrets/external-secrets docs/api/externalsecret.md and docs/api/generator/password.md.
+ */
+final class GeneratedSecrets {
+    private static final Rule NOT_GENERATED = Rule.warning(
+            "secret-not-generated",
+            "a generated Secret is immutable, so nobody could add the other keys",
+            "external-secrets/external-secrets docs/api/externalsecret.md");
+
+    private static final String GENERATORS = "generators.external-secrets.io/v1alpha1";
+    private static final String CERT_MANAGER = "cert-manager.io/v1";
+
+    private final CallSite line;
+    private final List<OwnObject> objects = new ArrayList<>();
+    private final Set<String> cas = new HashSet<>();
+
+    /** By namespace and stack; without the stacks that take over a Helm release, whose Secrets exist. */
+    private final Map<String, Labels> labels = new HashMap<>();
+
+    private GeneratedSecrets(CallSite line) {
+        this.line = line;
+    }
+
+    /** @param own the user's objects, which may provide some of the Secrets */
+    static List<OwnObject> of(List<AnyStack> stacks, List<OwnObject> own, CallSite line) {
+        GeneratedSecrets secrets = new GeneratedSecrets(line);
+        List<Document> documents = new ArrayList<>();
+        Map<String, SystemRules> systems = new TreeMap<>();
+        for (AnyStack any : stacks) {
+            if (any instanceof StackBase<?> stack) {
+                Pipeline pipeline = Pipeline.of(stack);
+                documents.addAll(pipeline.documents());
+                Plan plan = pipeline.made();
+                SystemRules system = stack.changes();
+                if (plan != null && system != null && plan.labels().release() == null) {
+                    systems.putIfAbsent(plan.labels().system(), system);
+                    secrets.labels.put(stack.namespace() + "/" + stack.name(), plan.labels());
+                }
+            }
+        }
+        for (OwnObject object : own) {
+            MapNode root = object.root();
+            if (root != null) {
+                // One without a namespace gets that of the stacks, or is an error.
+                String namespace = Nodes.text(root, "metadata", "namespace");
+                boolean inherits = namespace.isEmpty() && !stacks.isEmpty();
+                documents.add(new Document(root, "", inherits ? stacks.get(0).namespace() : namespace));
+            }
+        }
+        SecretNeeds.in(documents, List.copyOf(systems.values())).forEach(secrets::add);
+        return secrets.objects;
+    }
+
+    private void add(SecretNeed need) {
+        Labels owner = need.keys().values().stream()
+                .flatMap(key -> key.servers().stream())
+                .findFirst()
+                .map(server -> labels.get(need.namespace() + "/" + SecretNeeds.stackOf(server.document())))
+                .orElse(null);
+        if (owner == null || !need.provider().isEmpty()) {
+            return;
+        }
+        SecretNeed.ServerCertificate certificate = need.certificate();
+        Format format = certificate == null ? Format.PASSWORD : Format.CERTIFICATE;
+        List<String> others = new ArrayList<>();
+        need.keys().forEach((name, key) -> {
+            if (key.format() != format) {
+                others.add(name);
+            }
+        });
+        if (others.isEmpty() && certificate != null) {
+            certificate(need, certificate, owner);
+        } else if (others.isEmpty()) {
+            passwords(need, owner);
+        } else if (others.size() < need.keys().size()) {
+            Finding finding = new Finding(
+                    NOT_GENERATED,
+                    ".externalSecrets()",
+                    "the Secret " + need + " is not generated, because it also needs " + String.join(", ", others),
+                    "give those keys a Secret of their own, or add an ExternalSecret for all keys with .with(...)",
+                    line.toString());
+            objects.add(new OwnObject(null, List.of(finding), line));
+        }
+    }
+
+    private void passwords(SecretNeed need, Labels owner) {
+        List<String> keys = List.copyOf(need.keys().keySet());
+        add(
+                GENERATORS,
+                "Password",
+                metadata(need, need.name(), owner),
+                Json.object("length", 32, "symbols", 0, "noUpper", false, "allowRepeat", true, "secretKeys", keys));
+        Object generator = Json.object("apiVersion", GENERATORS, "kind", "Password", "name", need.name());
+        // Only immutable keeps a recreated ExternalSecret from overwriting the passwords; Orphan keeps them when it is
+        // deleted. Without a template, the Secret would inherit the labels by which tools prune.
+        Object target = Json.object(
+                "name",
+                need.name(),
+                "creationPolicy",
+                "Orphan",
+                "immutable",
+                true,
+                "template",
+                Json.object("type", "Opaque"));
+        add(
+                "external-secrets.io/v1",
+                "ExternalSecret",
+                metadata(need, need.name(), owner),
+                Json.object(
+                        "refreshPolicy",
+                        "CreatedOnce",
+                        "target",
+                        target,
+                        "dataFrom",
+                        List.of(Json.object("sourceRef", Json.object("generatorRef", generator)))));
+    }
+
+    private void certificate(SecretNeed need, SecretNeed.ServerCertificate wanted, Labels owner) {
+        String ca = wanted.ca();
+        if (cas.add(need.namespace() + "/" + ca)) {
+            String selfSigned = ca + "-self-signed";
+            add(
+                    CERT_MANAGER,
+                    "Issuer",
+                    metadata(need, selfSigned, owner),
+                    Json.object("selfSigned", Collections.emptyMap()));
+            Map<String, @Nullable Object> spec = certificateSpec(ca, selfSigned, ca, "87600h", "17520h");
+            spec.put("isCA", true);
+            // With the same key, what the CA has signed stays valid when it is renewed.
+            spec.put("privateKey", privateKey(3072, "Never"));
+            add(CERT_MANAGER, "Certificate", metadata(need, ca, owner), spec);
+            add(CERT_MANAGER, "Issuer", metadata(need, ca, owner), Json.object("ca", Json.object("secretName", ca)));
+        }
+        // Renewed 60 days ahead, so the alert at 30 days stays silent.
+        Map<String, @Nullable Object> spec = certificateSpec(need.name(), ca, wanted.stack(), "8760h", "1440h");
+        spec.put("privateKey", privateKey(2048, "Always"));
+        spec.put("usages", List.of("digital signature", "key encipherment", "server auth", "client auth"));
+        spec.put("dnsNames", wanted.names().stream().filter(name -> !isAddress(name)).toList());
+        spec.put("ipAddresses", wanted.names().stream().filter(GeneratedSecrets::isAddress).toList());
+        add(CERT_MANAGER, "Certificate", metadata(need, need.name(), owner), spec);
+    }
+
+    private static boolean isAddress(String name) {
+        return name.matches("[0-9.]+|.*:.*");
+    }
+
+    private static Object privateKey(int bits, String rotation) {
+        return Json.object("algorithm", "RSA", "size", bits, "encoding", "PKCS8", "rotationPolicy", rotation);
+    }
+
+    private static Map<String, @Nullable Object> certificateSpec(
+            String secret, String issuer, String commonName, String duration, String renewBefore) {
+        return Json.object(
+                "secretName",
+                secret,
+                "issuerRef",
+                Json.object("kind", "Issuer", "name", issuer),
+                "commonName",
+                commonName,
+                "duration",
+                duration,
+                "renewBefore",
+                renewBefore);
+    }
+
+    private static ObjectMeta metadata(SecretNeed need, String name, Labels owner) {
+        Map<String, String> all = new TreeMap<>(owner.extra());
+        all.put(Labels.INSTANCE, owner.stack());
+        all.put(Labels.MANAGED_BY, Labels.MANAGER);
+        ObjectMeta metadata = new ObjectMeta();
+        metadata.setName(name);
+        metadata.setNamespace(need.namespace());
+        metadata.setLabels(all);
+        metadata.setAnnotations(new LinkedHashMap<>(owner.annotations()));
+        return metadata;
+    }
+
+    private void add(String apiVersion, String kind, ObjectMeta metadata, Object spec) {
+        GenericKubernetesResource resource = new GenericKubernetesResource();
+        resource.setApiVersion(apiVersion);
+        resource.setKind(kind);
+        resource.setMetadata(metadata);
+        resource.setAdditionalProperty("spec", spec);
+        objects.add(OwnObject.of(resource, line));
+    }
+}
