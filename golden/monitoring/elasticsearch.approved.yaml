@@ -1055,10 +1055,10 @@ spec:
         severity: warning
         stack: elasticsearch
       annotations:
-        description: "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/elasticsearch: A server's TLS certificate expires in less than 7 days."
+        description: "Clients will reject it. Renew the certificate in its Secret, for example with statefulstack secrets --renew. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: A server's TLS certificate expires in less than 30 days."
       alert: ElasticsearchCertificateEndsSoon
-      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"}[15m])) - time() < 7 * 86400
+      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe"}[15m])) - time() < 30 * 86400
       for: 15m
     - labels:
         namespace: production

@@ -1293,10 +1293,10 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
-        description: "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
-        summary: "production/postgresql: A server's TLS certificate expires in less than 7 days."
+        description: "Clients will reject it. Renew the certificate in its Secret, for example with statefulstack secrets --renew. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: A server's TLS certificate expires in less than 30 days."
       alert: PostgreSQLCertificateEndsSoon
-      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}[15m])) - time() < 7 * 86400
+      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"postgresql-headless|postgresql-metrics|postgresql-tls-probe"}[15m])) - time() < 30 * 86400
       for: 15m
     - labels:
         namespace: production

@@ -371,7 +371,7 @@ data:
           summary: "production/queue: Prometheus cannot scrape a pod or kube-state-metrics."
           description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQCertificateEndsSoon
-        expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"queue-headless|queue-tls-probe"}[15m])) - time() < 7 * 86400
+        expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"queue-headless|queue-tls-probe"}[15m])) - time() < 30 * 86400
         for: 15m
         labels:
           namespace: production
@@ -379,8 +379,8 @@ data:
           stack: queue
           team: data
         annotations:
-          summary: "production/queue: A server's TLS certificate expires in less than 7 days."
-          description: "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
+          summary: "production/queue: A server's TLS certificate expires in less than 30 days."
+          description: "Clients will reject it. Renew the certificate in its Secret, for example with statefulstack secrets --renew. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQMemoryAlarm
         expr: rabbitmq_alarms_memory_used_watermark{namespace="production",service=~"queue-headless|queue-tls-probe"} == 1
         for: 2m

@@ -70,6 +70,7 @@ nav:
       - Lint existing manifests: lint.md
       - Configure environments: environment.md
       - Secure a stack: security.md
+      - Create Secrets: create-secrets.md
       - Rotate credentials: credentials.md
       - Monitor: monitoring.md
       - Day-2 operations: day-2-operations.md

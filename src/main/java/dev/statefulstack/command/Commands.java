@@ -41,6 +41,7 @@ public final class Commands {
             ImagesCommand.class,
             PlanCommand.class,
             ApplyCommand.class,
+            SecretsCommand.class,
             DoctorCommand.class,
             ExplainCommand.class);
 

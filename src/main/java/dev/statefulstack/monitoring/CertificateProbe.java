@@ -27,14 +27,6 @@ final class CertificateProbe {
     private static final String FOLDER = "/etc/tls-probe";
     private static final String FILE = "modules.yaml";
 
-    /** Each probe reaches only one member, so the query covers several minutes. */
-    static final Alert ALERT = Alert.warning(
-            "CertificateEndsSoon",
-            15,
-            "min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{$own}[15m])) - time() < 7 * 86400",
-            "A server's TLS certificate expires in less than 7 days.",
-            "Clients will reject it. Renew the certificate in its Secret. If the Secret is already up to date, restart the pods.");
-
     private final Plan plan;
     private final String service;
     private final Port port;
@@ -55,6 +47,20 @@ final class CertificateProbe {
             }
         }
         return null;
+    }
+
+    /** By default, cert-manager renews only when 30 days are left, so its certificates are late only after that. */
+    Alert alert() {
+        int days = plan.parts().certificates().stream().anyMatch(certificate -> certificate.issuer() != null) ? 7 : 30;
+        // Each probe reaches only one member, so the query covers several minutes.
+        return Alert.warning(
+                "CertificateEndsSoon",
+                15,
+                "min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{$own}[15m])) - time() < " + days
+                        + " * 86400",
+                "A server's TLS certificate expires in less than " + days + " days.",
+                "Clients will reject it. Renew the certificate in its Secret, for example with statefulstack secrets --renew."
+                        + " If the Secret is already up to date, restart the pods.");
     }
 
     Exporter exporter() {

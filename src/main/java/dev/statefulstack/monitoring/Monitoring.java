@@ -55,7 +55,7 @@ public final class Monitoring {
             exporters.add(prober);
             endpoints.add(probe.endpoint());
             services.add(prober.access(plan.labels().stack()).name());
-            alerts.add(CertificateProbe.ALERT);
+            alerts.add(probe.alert());
         }
         alerts.addAll(0, kubernetes.alerts(services, probe != null));
         alerts.addAll(signals.alerts());

@@ -78,8 +78,8 @@ class ElasticsearchNodesTest {
                 .config("cluster.remote.archive.seeds", "127.0.0.1:1")
                 .secureSetting("cluster.remote.archive.credentials", "backup-s3", "access_key");
         try (Scenario scenario = new Scenario("elasticsearch")) {
-            secrets(scenario, search);
             scenario.type(Pages.block("elasticsearch", "create secret"));
+            secrets(scenario, search);
             scenario.start(search.yaml());
             assertThat(scenario.type(Pages.block("elasticsearch", "_snapshot")))
                     .contains("repository type [s3] does not exist");
@@ -89,7 +89,7 @@ class ElasticsearchNodesTest {
                     "a restart",
                     () -> scenario.type(Pages.block("elasticsearch", "rollout restart")
                             + "kubectl -n production rollout status statefulset"));
-            scenario.certificate("search-tls", search.certificateNames());
+            scenario.secrets("--renew", search.yaml(), "search-tls");
             scenario.awaitCertificate("search-0", 9200);
         }
     }
@@ -97,9 +97,9 @@ class ElasticsearchNodesTest {
     static void secrets(Scenario scenario, ElasticsearchStack stack) {
         scenario.cannotAnswer(NOT_IN_IMAGE);
         scenario.knowsPassword("a-password");
-        scenario.certificate(stack.name() + "-tls", stack.certificateNames());
         scenario.type("kubectl -n production create secret generic " + stack.name()
                 + "-elastic --from-literal=password=$PASSWORD");
+        scenario.secrets("--create", stack.yaml(), stack.name() + "-tls");
     }
 
     static Client client(Scenario scenario, String stack, int seconds) throws IOException {

@@ -129,11 +129,9 @@ class KafkaNodesTest {
                 .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .config("super.users", "User:inter_broker_user;User:controller_user;User:alice");
         try (Scenario scenario = new Scenario("kafka")) {
-            scenario.certificate("kafka-tls", kafka.certificateNames());
-            scenario.type("""
-                    kubectl -n production create secret generic kafka-users --from-literal={alice,orders}=change-me
-                    kubectl -n production create secret generic kafka-members --from-literal={inter-broker,controller}-password=secret
-                    """);
+            // The page's client has this password. The command adds the other user, and generates the rest.
+            scenario.type("kubectl -n production create secret generic kafka-users --from-literal=alice=change-me");
+            scenario.secrets("--create", kafka.yaml(), "kafka-tls");
             // The doctor reads no Secret, so it cannot log in.
             scenario.cannotAnswer("kafka-metadata-quorum");
             scenario.start(kafka.yaml());
@@ -147,7 +145,7 @@ class KafkaNodesTest {
             scenario.type(Pages.block("kafka", "kafka-acls.sh"));
             assertThat(topicsOf(scenario, "orders")).contains("orders");
 
-            scenario.certificate("kafka-tls", kafka.certificateNames());
+            scenario.secrets("--renew", kafka.yaml(), "kafka-tls");
             scenario.eventually(
                     "the new certificate is in the pod",
                     () -> scenario.type(
@@ -159,7 +157,7 @@ class KafkaNodesTest {
 
     private static String topicsOf(Scenario scenario, String user) {
         scenario.file(
-                "client.properties", Pages.block("kafka", "sasl.jaas.config").replace("alice", user));
+                "client.properties", Pages.block("kafka", "sasl.jaas.config").replace("alice", user).replace("change-me", scenario.secret("kafka-users", user)));
         return scenario.type(Pages.block("kafka", "--list"));
     }
 

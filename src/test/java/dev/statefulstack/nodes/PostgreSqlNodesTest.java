@@ -112,7 +112,7 @@ class PostgreSqlNodesTest {
             scenario.type(Pages.block(SYSTEM, "create secret"));
             scenario.type("kubectl -n production create secret generic orders-db --from-literal=password="
                     + Kubectl.word(odd));
-            scenario.certificate("shop-tls", stack.certificateNames());
+            scenario.secrets("--create", stack.yaml(), "shop-tls");
             scenario.start(
                     plain.database("orders", "first", "orders-db", "password").yaml());
             scenario.update("TLS, pg_hba and another owner", stack.yaml());
@@ -133,11 +133,10 @@ class PostgreSqlNodesTest {
 
             scenario.stage("new passwords and a new certificate", () -> {
                 scenario.type("""
-        rm tls.key ca.crt
         kubectl -n production patch secret orders-db -p '{"stringData": {"password": "new"}}'
         kubectl -n production patch secret shop -p '{"stringData": {"password": "a:b", "replication-password": "c d"}}'
         """);
-                scenario.certificate("shop-tls", stack.certificateNames());
+                scenario.secrets("--renew", stack.yaml(), "shop-tls");
                 trust(scenario, client);
                 client.insist(psql(url, odd, "new", "TABLE kept"));
                 client.insist(psql(
@@ -193,7 +192,7 @@ class PostgreSqlNodesTest {
     }
 
     private static void trust(Scenario scenario, Client client) {
-        client.ask("echo " + scenario.type("base64 -w 0 tls.crt") + " | base64 -d >/tmp/ca.crt");
+        client.ask("echo " + scenario.type("base64 -w 0 ca.crt") + " | base64 -d >/tmp/ca.crt");
     }
 
     private static void startEmpty(Scenario scenario, String cure) {

@@ -104,10 +104,21 @@ public final class Scenario implements AutoCloseable {
     public void certificate(String secret, List<String> names) {
         type("""
                 [ -e tls.key ] || openssl genpkey -algorithm RSA -out tls.key
-                openssl req -x509 -key tls.key -subj /CN=server -addext 'subjectAltName=DNS:%s' -out tls.crt
+                openssl req -x509 -key tls.key -days 365 -subj /CN=server -addext 'subjectAltName=DNS:%s' -out tls.crt
                 [ -e ca.crt ] || cp tls.crt ca.crt
                 kubectl -n production create secret generic %s --from-file=tls.key,tls.crt,ca.crt --dry-run=client -o yaml | kubectl apply -f -
                 """.formatted(String.join(",DNS:", names), secret));
+    }
+
+    /**
+     * Runs {@code statefulstack secrets} for the manifests, and fetches the certificate and the CA of a Secret as files.
+     *
+     * @param action {@code --create} or {@code --renew}
+     */
+    public void secrets(String action, String yaml, String certificate) {
+        statefulstack.run("secrets " + action + " " + file("needs-secrets.yaml", yaml));
+        file("tls.crt", secret(certificate, "'tls\\.crt'"));
+        file("ca.crt", secret(certificate, "'ca\\.crt'"));
     }
 
     /** Waits until a server shows the newest certificate. */
