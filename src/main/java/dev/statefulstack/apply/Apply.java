@@ -6,6 +6,7 @@ import dev.statefulstack.change.SystemRules;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.secrets.SecretPlan;
 import dev.statefulstack.secrets.SecretStatus.State;
+import dev.statefulstack.yaml.Json;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.UUID;
@@ -135,7 +136,9 @@ public final class Apply {
 
     private void createNamespace(String namespace, ProgressLog log) {
         // With the annotation that a later kubectl apply of a Namespace expects.
-        kube.require("create the namespace " + namespace, "", "", "create", "namespace", "--save-config", "--", namespace);
+        String json = Json.write(
+                Json.object("apiVersion", "v1", "kind", "Namespace", "metadata", Json.object("name", namespace)));
+        kube.require("create the namespace " + namespace, "", json, "create", "--save-config", "-f", "-");
         log.heading("created  namespace " + namespace);
     }
 
