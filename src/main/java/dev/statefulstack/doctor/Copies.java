@@ -56,7 +56,11 @@ final class Copies {
                     .toList();
         }
         long firstEmpty = empty.stream().mapToLong(this::created).min().orElse(0);
-        return pods(pod -> !isEmpty(pod) && created(pod) > 0 && created(pod) + SAME_START < firstEmpty);
+        List<Pod> older = pods(pod -> !isEmpty(pod) && created(pod) > 0 && created(pod) + SAME_START < firstEmpty);
+        // Ready members with the lowest ordinals, followed by empty ones, are also what scaling up looks like.
+        boolean mayBeScaling = older.stream().allMatch(Pod::isReady)
+                && older.equals(members.pods().subList(0, older.size()));
+        return mayBeScaling ? List.of() : older;
     }
 
     /** If at least half of the members are empty: the members with data, the most up-to-date first. Otherwise none. */

@@ -38,7 +38,8 @@ final class LossReasons {
                 empty.stream().filter(pod -> evidence.gate(pod) != null).toList(),
                 names(members.pods().stream().filter(Pod::isReady).toList())));
         if (commands.isEmpty()) {
-            String why = keep + ". While it runs, the empty members copy the data automatically";
+            String why = keep
+                    + ". No manual recovery applies now. If the empty members do not start to copy the data, run doctor again";
             return List.of(members.reason(Kind.LOST, what, why, "get", "pods", "--watch"));
         }
         StringBuilder recover = new StringBuilder("rebuild the cluster from " + survivor.name() + "\n");

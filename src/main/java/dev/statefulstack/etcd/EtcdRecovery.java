@@ -50,6 +50,8 @@ final class EtcdRecovery {
         // A pod that is not ready keeps the old template until it is deleted.
         List<String> delete = new ArrayList<>(List.of("delete", "pod"));
         delete.addAll(loss.empty());
+        // kubectl can miss the deletion of a pod that is recreated at once, and then waits forever.
+        delete.add("--wait=false");
         commands.add(Kubectl.call(set.document(), delete.toArray(String[]::new)));
         commands.addAll(Kubectl.rolled(set));
         return commands;

@@ -145,7 +145,7 @@ class EvidenceTest {
                         .log("db-1", "no data yet")
                         .answer("db-2", "position", "7")
                         .diagnosis())
-                .contains("db-2 has the data: at 7", "copy the data automatically")
+                .contains("db-2 has the data: at 7", "No manual recovery applies now")
                 .doesNotContain("recover:");
     }
 
@@ -167,6 +167,15 @@ class EvidenceTest {
                 .doesNotContain("recover:");
         assertThat(state.log("db-0", "no data yet").log("db-1", "no data yet").diagnosis())
                 .contains("db-2 has the data: judging by the age of its PVC", "recover: ");
+    }
+
+    @Test
+    void scalingUpIsNoLoss() {
+        assertThat(of(ready(0), onNewVolume(waiting(1)), onNewVolume(waiting(2)))
+                        .log("db-1", "no data yet")
+                        .log("db-2", "no data yet")
+                        .diagnosis())
+                .doesNotContain("members are empty", "recover:");
     }
 
     @Test
