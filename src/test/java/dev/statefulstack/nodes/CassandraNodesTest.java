@@ -69,7 +69,7 @@ class CassandraNodesTest {
         try (Scenario scenario = new Scenario("cassandra")) {
             Failures failures = new Failures(scenario, "cassandra");
             failures.useDisksThatCanFill("1Gi");
-            Client client = start(scenario, small.yaml());
+            Client client = start(scenario, small.yaml(), true);
             query(client, "ALL", "CREATE TABLE IF NOT EXISTS shop.ballast (id uuid PRIMARY KEY, filler text)");
             String row = "INSERT INTO shop.ballast (id, filler) VALUES (uuid(), '" + "x".repeat(500_000) + "')";
             failures.allVolumesFull(() -> {
@@ -86,6 +86,11 @@ class CassandraNodesTest {
     }
 
     private static Client start(Scenario scenario, String yaml) throws IOException {
+        return start(scenario, yaml, false);
+    }
+
+    /** @param reconnects whether the writer opens a new session after an outage: the driver loses a ring whose addresses all change at once */
+    private static Client start(Scenario scenario, String yaml, boolean reconnects) throws IOException {
         scenario.start(yaml);
         Client client = scenario.client("cassandra");
         query(
@@ -95,13 +100,18 @@ class CassandraNodesTest {
         query(client, "ALL", "CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY)");
         query(client, "ALL", "CREATE TABLE IF NOT EXISTS shop.unread (id int PRIMARY KEY)");
         query(client, "ALL", "INSERT INTO shop.unread (id) VALUES (1)");
+        ReconnectingClient writer = new ReconnectingClient(scenario, "cassandra", client);
         scenario.keepWriting(
-                number -> client.ask(
-                        "query-in-session",
-                        SERVICE,
-                        "dc1",
-                        "QUORUM",
-                        "INSERT INTO shop.orders (id) VALUES (" + number + ")"),
+                number -> {
+                    String[] insert = {
+                        "query-in-session", SERVICE, "dc1", "QUORUM", "INSERT INTO shop.orders (id) VALUES (" + number + ")"
+                    };
+                    if (reconnects) {
+                        writer.ask(insert);
+                    } else {
+                        client.ask(insert);
+                    }
+                },
                 () -> client.ask("query", SERVICE, "dc1", "QUORUM", "SELECT id FROM shop.orders"));
         return client;
     }

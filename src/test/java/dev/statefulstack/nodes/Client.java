@@ -50,8 +50,9 @@ public final class Client {
 
     /** Repeats a command with a large value as its last word, until some megabytes are written. */
     void flood(String... words) {
-        for (int i = 0; i < 4; i++) {
-            ask(String.join("\t", words), "x".repeat(900_000));
+        for (int i = 0; i < 8; i++) {
+            // Kafka's client sends it twice, as key and value, and refuses a record above 1 MB.
+            ask(String.join("\t", words), "x".repeat(450_000));
         }
     }
 

@@ -15,6 +15,10 @@ final class Failures {
     /** The commands that {@code doctor} prints to rebuild a cluster. */
     private static final Pattern RECOVERY = Pattern.compile("(?m)^ *recover:.*\\n((?:    .*\\n)+)");
 
+    /** RabbitMQ and Elasticsearch block writes before one fails. A memory-mapped file that cannot grow faults. */
+    private static final Pattern OUT_OF_SPACE =
+            Pattern.compile("(?i)no space left|disk resource limit alarm|flood.stage|unsafe memory access");
+
     /** Long enough for two empty members to form a cluster, if they were allowed to. */
     private static final Duration TIME_TO_GO_WRONG = Duration.ofSeconds(45);
 
@@ -48,11 +52,13 @@ final class Failures {
         scenario.expecting(".*").stage("all volumes are full", () -> {
             disks.fill(pods);
             scenario.eventually("doctor names a full volume", () -> {
+                String refusal = "";
                 try {
                     flood.run();
                 } catch (AssertionError refused) {
-                    // That is the point.
+                    refusal = refused.toString();
                 }
+                assertThat(aServerIsOutOfSpace()).as("a server is out of space. %s", refusal).isTrue();
                 Result doctor = scenario.doctor();
                 assertThat(doctor.out()).containsPattern("cause: .*data-" + set + "-\\d.* full");
                 assertThat(doctor.exitCode()).isOne();
@@ -64,6 +70,14 @@ final class Failures {
                 .stage(
                         "all pods restart after that",
                         () -> kubectl("delete pod " + String.join(" ", pods) + " --grace-period=1"));
+    }
+
+    /** A volume that is nearly full is enough for {@code doctor}, and proves nothing about the server. */
+    private boolean aServerIsOutOfSpace() {
+        return OUT_OF_SPACE
+                .matcher(scenario.type("for pod in " + String.join(" ", pods) + "; do for flag in false true; do\n"
+                        + "kubectl -n production logs $pod --previous=$flag --tail=2000 2>&1 || true; done; done"))
+                .find();
     }
 
     /** Two members lose their disks while the third runs. */

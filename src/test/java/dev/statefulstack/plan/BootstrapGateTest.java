@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -141,6 +142,16 @@ class BootstrapGateTest {
         awaitLog("db-0", "touch " + folder.resolve("db-0/bootstrap-gate/start"));
         touch("db-0", "bootstrap-gate/start");
         awaitLog("db-0", "server: override");
+    }
+
+    @Test
+    void theOverrideStillProtectsASurvivor() throws IOException {
+        Files.writeString(folder.resolve("system.sh"), "recover() { echo recovering; }\n", StandardOpenOption.APPEND);
+        startWithData("db-2");
+        start("db-0");
+        awaitLog("db-0", "waiting for db-1; has data: db-2\n");
+        touch("db-0", "bootstrap-gate/start");
+        awaitLog("db-0", "recovering\nserver: override 127.0.1.3");
     }
 
     @Test
