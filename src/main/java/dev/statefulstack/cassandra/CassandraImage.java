@@ -41,6 +41,8 @@ public final class CassandraImage {
     /** Where data, commit log, hints and caches are. Source: as above, VOLUME. */
     static final String DATA = "/var/lib/cassandra";
 
+    static final String LOGS = "/var/log/cassandra";
+
     static final String CONFIGURATION = "/etc/cassandra";
 
     private static final String SETTINGS = "cassandra.yaml";
@@ -85,7 +87,7 @@ public final class CassandraImage {
                         true,
                         settings == null ? Collections.emptyMap() : Collections.singletonMap(SETTINGS, settings)),
                 // Ten garbage collection logs of 10 MB each: conf/jvm*-server.options. All other logs go to the console.
-                new Storage.Scratch("logs", "/var/log/cassandra", "256Mi", false),
+                new Storage.Scratch("logs", LOGS, "256Mi", false),
                 // The entrypoint's copies, and native libraries that the JVM unpacks.
                 new Storage.Scratch("tmp", "/tmp", "256Mi", false));
     }

@@ -111,7 +111,7 @@ final class CassandraPlanner {
         ConfigData logging = new ConfigData(
                 logging(),
                 Collections.singletonMap(
-                        LOGBACK, Template.load("cassandra/" + LOGBACK).fill()));
+                        LOGBACK, Template.load("cassandra/" + LOGBACK).fill("logs", CassandraImage.LOGS)));
         Plan plan = settings.plan(
                 "cassandra",
                 version.toString(),
@@ -181,6 +181,7 @@ final class CassandraPlanner {
             String members = settings.dns().service(Identity.headless(center.object()));
             script += Template.load("cassandra/start.sh").fill("data", CassandraImage.DATA, "members", members);
         }
+        script += Template.load("cassandra/restart.sh").fill("data", CassandraImage.DATA, "logs", CassandraImage.LOGS);
         script += "exec docker-entrypoint.sh cassandra -f\n";
         return new Container.Command(List.of("bash", "-ec", script), List.of());
     }
