@@ -985,6 +985,7 @@
         <nodes.tests>*NodesTest</nodes.tests>
         <nodes.clusters>1</nodes.clusters>
         <nodes.reruns>1</nodes.reruns>
+        <nodes.prepare.skip>false</nodes.prepare.skip>
       </properties>
       <build>
         <plugins>
@@ -999,6 +1000,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${nodes.prepare.skip}</skip>
                   <executable>${project.basedir}/src/nodes/cluster.sh</executable>
                   <arguments>
                     <argument>prepare</argument>
@@ -1037,6 +1039,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- A given cluster needs none of the programs that the profile above builds. -->
+      <id>nodes-kubeconfig</id>
+      <activation>
+        <property>
+          <name>nodes.kubeconfig</name>
+        </property>
+      </activation>
+      <properties>
+        <nodes.prepare.skip>true</nodes.prepare.skip>
+      </properties>
     </profile>
     <profile>
       <!-- mvn -q -Pbenchmark test-compile exec:exec -->

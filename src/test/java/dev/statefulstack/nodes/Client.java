@@ -17,7 +17,7 @@ public final class Client {
             done
             """;
 
-    /** No drain takes the pod of a DaemonSet. Its name and its image are missing. */
+    /** No drain takes the pod of a DaemonSet. Its name, node and image are missing. */
     static final String POD = """
             apiVersion: apps/v1
             kind: DaemonSet
@@ -27,7 +27,7 @@ public final class Client {
               template:
                 metadata: {labels: {client: NAME}}
                 spec:
-                  nodeSelector: {kubernetes.io/hostname: node-0}
+                  nodeSelector: {kubernetes.io/hostname: "NODE"}
                   terminationGracePeriodSeconds: 1
                   securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
                   containers:

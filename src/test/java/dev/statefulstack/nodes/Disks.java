@@ -18,6 +18,7 @@ final class Disks {
     private final Scenario scenario;
 
     Disks(Scenario scenario) {
+        GivenCluster.skipTest("it mounts and fills volumes, or kills containers, on the host");
         this.scenario = scenario;
     }
 

@@ -62,6 +62,7 @@ class EtcdNodesTest {
     @Test
     @Tag("release")
     void aSnapshotAndTheWayBack() throws IOException {
+        GivenCluster.skipTest("it copies etcdctl from a process on the host");
         try (Scenario scenario = new Scenario("etcd", "etcd-older")) {
             start(scenario);
             // The operator's own etcdctl is that of the image.

@@ -43,6 +43,7 @@ final class MonitoringRun implements AutoCloseable {
     private String ownDisk = "";
 
     MonitoringRun(String system) throws IOException {
+        GivenCluster.skipTest("it needs the build's own images of Prometheus and the exporters, and pod addresses");
         scenario = new Scenario(system, "monitoring");
     }
 

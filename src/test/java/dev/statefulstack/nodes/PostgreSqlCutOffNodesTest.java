@@ -32,6 +32,7 @@ class PostgreSqlCutOffNodesTest {
     }
 
     private static void suffer(PostgreSqlStack stack, UnaryOperator<Scenario> promise) throws IOException {
+        GivenCluster.skipTest("it changes routes and signals processes on the host");
         try (Scenario scenario = new Scenario("postgresql")) {
             PostgreSqlMembers members = PostgreSqlMembers.start(scenario, stack.yaml(), stack.clientView());
             promise.apply(scenario)

@@ -19,6 +19,7 @@ class PostgreSqlTakeOverNodesTest {
     @ParameterizedTest
     @EnumSource(ChartRelease.class)
     void theDataComesAlong(ChartRelease release) throws IOException {
+        GivenCluster.skipTest("it needs the build's stand-in for Bitnami's image");
         try (Scenario scenario = new Scenario("postgresql")) {
             String primary = release.set + "-" + release.primary;
             scenario.file("before.yaml", release.yaml());

@@ -18,7 +18,7 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * The cluster of {@code src/nodes}: real kubelets run real containers. Each JVM starts its own, which ends with it, however that
- * ends. Where {@code src/nodes/cluster.sh start} has started one, the tests take that.
+ * ends. Where {@code src/nodes/cluster.sh start} has started one, the tests take that. A {@link GivenCluster} replaces both.
  */
 public final class RealNodes {
     /** A pod may take ten minutes to stop. It only matters where something is wrong. */
@@ -27,6 +27,8 @@ public final class RealNodes {
     private static @Nullable RealNodes running;
 
     private final Path folder;
+    private final @Nullable GivenCluster given = GivenCluster.fromProperty().orElse(null);
+    private String clientNode = "node-0";
 
     /** @param name of its folder in {@code target} */
     RealNodes(String name) {
@@ -35,6 +37,11 @@ public final class RealNodes {
 
     /** Starts it if it does not run yet; ends a test that this machine cannot run, and says why. */
     public static synchronized RealNodes get() {
+        if (running == null && GivenCluster.isUsed()) {
+            RealNodes nodes = new RealNodes("nodes-given-" + ProcessHandle.current().pid());
+            nodes.connect();
+            running = nodes;
+        }
         if (running == null) {
             RealNodes nodes = new RealNodes("nodes");
             if (nodes.call("runs").exitCode() != 0) {
@@ -44,6 +51,39 @@ public final class RealNodes {
             running = nodes;
         }
         return running;
+    }
+
+    private void connect() {
+        try {
+            Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Result server = run(GivenCluster.SERVER);
+        assertThat(server.exitCode())
+                .as("-Dnodes.kubeconfig needs kubectl, and a file whose current context has a server: %s", server.err())
+                .isZero();
+        System.out.println("tests on real nodes use the published images, in the cluster at " + server.out().strip());
+        Result nodes = run(GivenCluster.UNTAINTED_NODES);
+        clientNode = nodes.out()
+                .lines()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("found no node without taints for the client. " + nodes.err()));
+    }
+
+    /** The hostname label of the node that runs the clients. */
+    String clientNode() {
+        return clientNode;
+    }
+
+    /** The image of {@code src/boot/clients}. */
+    String clientImage() {
+        return given == null ? "boot/client:1" : GivenCluster.clientImage();
+    }
+
+    /** Commands that keep the pods' logs in a folder of {@link #newFolder}. */
+    String saveLogs() {
+        return given == null ? "cp -al ../node-?/logs/production_* ." : GivenCluster.SAVE_LOGS;
     }
 
     private void start() {
@@ -61,6 +101,7 @@ public final class RealNodes {
 
     /** Begins to start it. The process ends when the cluster does. */
     Process hold() throws IOException {
+        GivenCluster.skipTest("it starts a cluster");
         String missing = call("missing").success().strip();
         if (!missing.isEmpty()) {
             String said = "tests on real nodes are left out: " + missing;
@@ -85,9 +126,12 @@ public final class RealNodes {
     /**
      * Gives all nodes the images of these scripts in {@code src/nodes/images}.
      *
-     * @return their names, with the versions that are in them
+     * @return their names, with the versions that are in them; none in a given cluster, which pulls what the manifests name
      */
     public List<String> images(String... scripts) {
+        if (given != null) {
+            return List.of();
+        }
         List<String> names = new ArrayList<>();
         for (String script : scripts) {
             Result result = call("images", script);
@@ -101,7 +145,7 @@ public final class RealNodes {
 
     /** Runs what a user would type, where {@code kubectl} and {@code statefulstack} work; the first command that fails ends it. */
     public Result run(String commands) {
-        return call("run", "bash", "-e", "-o", "pipefail", "-c", Processes.COMMAND + commands);
+        return call(command("bash", "-e", "-o", "pipefail", "-c", Processes.COMMAND + commands));
     }
 
     /** A new folder among the cluster's logs. */
@@ -109,22 +153,39 @@ public final class RealNodes {
         return Files.createTempDirectory(folder, prefix + "-");
     }
 
-    ProcessBuilder script(String... arguments) {
+    /** A program whose {@code kubectl} reaches the cluster. */
+    ProcessBuilder command(String... words) {
+        if (given == null) {
+            ProcessBuilder builder = script("run");
+            builder.command().addAll(List.of(words));
+            return builder;
+        }
+        return withoutJavaOptions(given.command(folder, new ArrayList<>(List.of(words))));
+    }
+
+    private ProcessBuilder script(String... arguments) {
         List<String> command = new ArrayList<>(List.of("bash", "src/nodes/cluster.sh"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("NODES_FOLDER", folder.toString());
-        // Java would say on its standard error that it has read them.
+        return withoutJavaOptions(builder);
+    }
+
+    /** Java would say on its standard error that it has read them. */
+    private static ProcessBuilder withoutJavaOptions(ProcessBuilder builder) {
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         return builder;
     }
 
     private Result call(String... arguments) {
+        return call(script(arguments));
+    }
+
+    private static Result call(ProcessBuilder builder) {
         try {
             Path out = Files.createTempFile("nodes", ".out");
             Path err = Files.createTempFile("nodes", ".err");
-            Process process = script(arguments)
-                    .redirectOutput(out.toFile())
+            Process process = builder.redirectOutput(out.toFile())
                     .redirectError(err.toFile())
                     .start();
             try {

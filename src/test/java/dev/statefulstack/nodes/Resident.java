@@ -19,8 +19,7 @@ final class Resident {
 
     /** @param folder where it finds files */
     Resident(RealNodes cluster, Path folder) throws IOException {
-        ProcessBuilder java = cluster.script(
-                "run",
+        ProcessBuilder java = cluster.command(
                 "bash",
                 "-c",
                 "cd \"$0\" && exec " + Processes.JAVA + Resident.class.getName(),

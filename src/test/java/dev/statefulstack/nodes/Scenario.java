@@ -59,12 +59,12 @@ public final class Scenario implements AutoCloseable {
         folder = cluster.newFolder(system);
         rounds = new Rounds(cluster, folder);
         // What a run has left that was killed.
-        type(Namespace.DELETE);
+        type(Namespace.delete());
         images.addAll(cluster.images(system));
         images.addAll(cluster.images(moreImages));
-        type(Namespace.CREATE);
+        type(Namespace.create());
         statefulstack = new Resident(cluster, folder);
-        say(String.join(", ", images) + "; logs in " + folder);
+        say((images.isEmpty() ? "unchanged image tags" : String.join(", ", images)) + "; logs in " + folder);
     }
 
     /** Runs commands in the scenario's own folder. */
@@ -123,6 +123,9 @@ public final class Scenario implements AutoCloseable {
 
     /** Waits until a server shows the newest certificate. */
     public void awaitCertificate(String pod, int port) {
+        if (GivenCluster.skips("the check of the new certificate", "it connects to a pod's address")) {
+            return;
+        }
         String address = type("kubectl -n production get pod " + pod + " -o jsonpath={.status.podIP}");
         eventually(
                 pod + " shows the new certificate",
@@ -138,7 +141,7 @@ public final class Scenario implements AutoCloseable {
     public Client client(String... arguments) throws IOException {
         List<String> program = new ArrayList<>(List.of("client"));
         program.addAll(List.of(arguments));
-        return client("boot/client:1", program);
+        return client(cluster.clientImage(), program);
     }
 
     /** A client that runs each command with bash, in a pod of this image. */
@@ -149,10 +152,10 @@ public final class Scenario implements AutoCloseable {
     private Client client(String image, List<String> program) throws IOException {
         String name = "client-" + image.replaceAll(".*/|:.*|[^a-z0-9]", "");
         type("kubectl apply -f "
-                + file(name + ".yaml", Client.POD.replace("NAME", name).replace("IMAGE", image))
+                + file(name + ".yaml", Client.POD.replace("NAME", name).replace("NODE", cluster.clientNode()).replace("IMAGE", image))
                 + "\nkubectl -n production rollout status daemonset/" + name);
         ProcessBuilder exec =
-                cluster.script("run", "kubectl", "-n", Namespace.NAME, "exec", "-i", "daemonset/" + name, "--");
+                cluster.command("kubectl", "-n", Namespace.NAME, "exec", "-i", "daemonset/" + name, "--");
         exec.command().addAll(program);
         Client client = new Client(exec.redirectError(
                         folder.resolve("client-" + clients.size() + ".log").toFile())
@@ -250,6 +253,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Requests larger volumes, and kills {@code apply} while it waits for them and when it has deleted the StatefulSet. */
     public void growDisks(String yaml, String size) {
+        GivenCluster.skipTest("its next stage simulates a storage driver that expands volumes");
         file("manifests.yaml", yaml);
         stage("larger disks, with a kill", () -> {
             applies.killAt("0/[0-9]+ PVCs");
@@ -432,9 +436,11 @@ public final class Scenario implements AutoCloseable {
         clients.forEach(Client::end);
         statefulstack.end();
         // The kubelets delete them with the pods.
-        run("cp -al ../node-?/logs/production_* .");
-        type(Namespace.DELETE);
-        type(Disks.UNMOUNT_ALL);
+        run(cluster.saveLogs());
+        type(Namespace.delete());
+        if (!GivenCluster.isUsed()) {
+            type(Disks.UNMOUNT_ALL);
+        }
         assertThat(rounds.falseReports())
                 .as("reports of the doctor with a false cause")
                 .isEmpty();

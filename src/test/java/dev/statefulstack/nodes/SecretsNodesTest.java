@@ -74,6 +74,9 @@ class SecretsNodesTest {
         scenario.type("statefulstack secrets --create " + scenario.file("generated.yaml", yaml));
         scenario.start(yaml);
         fetchCertificates(scenario);
+        if (GivenCluster.skips("the check of the certificate", "it connects to a pod's address")) {
+            return;
+        }
         String address = scenario.type("kubectl -n production get pod db-0 -o jsonpath={.status.podIP}");
         assertThat(scenario.run("openssl s_client -CAfile ca.crt -x509_strict -verify_hostname"
                                 + " db-0.db-headless.production.svc.cluster.local -connect " + address + ":"
