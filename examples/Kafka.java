@@ -7,7 +7,7 @@ import static dev.statefulstack.script.Scripts.emit;
 import dev.statefulstack.StatefulStack;
 
 /**
- * Three Kafka nodes for production, as a program of one file: {@code jbang examples/Kafka.java}, or
+ * Three Kafka nodes for production, as a single-file program: {@code jbang examples/Kafka.java}, or
  * {@code java -cp ... examples/Kafka.java}.
  */
 class Kafka {

@@ -1,4 +1,4 @@
-// The Kafka of many tutorials, with Confluent's image: three nodes that form a cluster at the first apply.
+// Kafka with Confluent's image, as in many tutorials: three nodes that form a cluster at the first apply.
 //   mvn -q compile exec:java -Dexec.args="run examples/article-kafka.jsh"
 
 emit(
@@ -8,5 +8,5 @@ emit(
         .image("confluentinc/cp-kafka:7.6.0")
 );
 
-// "run" passes over it; the jshell tool would wait for more.
+// "run" ignores /exit. Without it, plain jshell would wait for more input.
 /exit

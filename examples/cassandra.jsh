@@ -7,5 +7,5 @@ emit(
         .replicas(3)
 );
 
-// "run" passes over it; the jshell tool would wait for more.
+// "run" ignores /exit. Without it, plain jshell would wait for more input.
 /exit

@@ -1,6 +1,6 @@
-// Three Elasticsearch members for production, with certificates and a password from Secrets that exist:
-//   elasticsearch-tls      of type kubernetes.io/tls, with ca.crt beside tls.crt and tls.key
-//   elasticsearch-elastic  with the first password of the user elastic under the key password
+// Three Elasticsearch nodes for production. They need two Secrets:
+//   elasticsearch-tls      of type kubernetes.io/tls, with the keys ca.crt, tls.crt and tls.key
+//   elasticsearch-elastic  with the bootstrap password of the user elastic in the key password
 //
 //   mvn -q compile exec:java -Dexec.args="run examples/elasticsearch.jsh"
 
@@ -12,5 +12,5 @@ emit(
         .password("elasticsearch-elastic", "password")
 );
 
-// "run" passes over it; the jshell tool would wait for more.
+// "run" ignores /exit. Without it, plain jshell would wait for more input.
 /exit

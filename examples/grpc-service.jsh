@@ -1,6 +1,6 @@
-// A gRPC service whose clients choose among its pods for each call. They dial
-// dns:///grpc-service-headless.production.svc.cluster.local:50051 with the policy round_robin; the server ends
-// connections after some minutes (max connection age), or clients never learn of new pods.
+// A gRPC service with client-side load balancing. Clients dial
+// dns:///grpc-service-headless.production.svc.cluster.local:50051 with the policy round_robin. Set a max connection age
+// of a few minutes on the server, or clients never discover new pods.
 //   mvn -q compile exec:java -Dexec.args="run examples/grpc-service.jsh"
 
 emit(
@@ -12,5 +12,5 @@ emit(
         .port("grpc", 50051)
 );
 
-// "run" passes over it; the jshell tool would wait for more.
+// "run" ignores /exit. Without it, plain jshell would wait for more input.
 /exit

@@ -1,5 +1,5 @@
-// Five brokers and three controllers that Prometheus measures. The image is one of your own, with the jar of
-// io.prometheus.jmx:jmx_prometheus_javaagent and the command cp: "FROM busybox:1.37" and "COPY" make it.
+// Five brokers and three controllers, scraped by Prometheus. Build the agent's image yourself: it needs the jar of
+// io.prometheus.jmx:jmx_prometheus_javaagent and the command cp, so "FROM busybox:1.37" and one "COPY" are enough.
 //   mvn -q compile exec:java -Dexec.args="run examples/kafka-metrics.jsh"
 
 emit(
@@ -14,5 +14,5 @@ emit(
                 .serviceMonitor("release", "kube-prometheus-stack"))
 );
 
-// "run" passes over it; the jshell tool would wait for more.
+// "run" ignores /exit. Without it, plain jshell would wait for more input.
 /exit

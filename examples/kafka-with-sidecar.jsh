@@ -1,7 +1,7 @@
-// Kafka with two things that the stack does not know: a plugin, which an init container copies into a volume, and a
-// sidecar with metrics. They are added through fabric8's own types.
+// Kafka with two additions that have no stack option: a plugin, which an init container copies into a volume, and a
+// metrics sidecar. Both are added with fabric8's model types.
 
-// Every container of the pod has to keep to the "restricted" Pod Security Standard. The user and the seccomp profile
+// Every container of the pod must meet the "restricted" Pod Security Standard. The user and the seccomp profile
 // are set for the whole pod already.
 SecurityContext restricted() {
     return new SecurityContextBuilder()
@@ -45,7 +45,7 @@ Container metrics() {
         .build();
 }
 
-// The stack's policy lets nobody in but Kafka's clients.
+// The stack's NetworkPolicy allows only Kafka's ports, so the metrics port needs a rule.
 NetworkPolicyIngressRule scraping() {
     return new NetworkPolicyIngressRuleBuilder()
         .addNewPort().withPort(new IntOrString("metrics")).withProtocol("TCP").endPort()

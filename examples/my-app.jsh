@@ -1,4 +1,4 @@
-// A system of your own: an image and a port are enough, and the number of the image's user makes sure that it starts.
+// A custom system needs only an image and a port. Set the image's numeric user ID, so that it starts as non-root.
 //   mvn -q compile exec:java -Dexec.args="run examples/my-app.jsh"
 
 emit(
@@ -9,5 +9,5 @@ emit(
         .user(1000)
 );
 
-// "run" passes over it; the jshell tool would wait for more.
+// "run" ignores /exit. Without it, plain jshell would wait for more input.
 /exit

@@ -3,7 +3,7 @@ repos:
   - repo: local
     hooks:
       - id: manifests
-        name: manifests are what the Java gives, and lint passes
+        name: manifests are up to date, and lint passes
         language: system
         entry: mvn --quiet compile statefulstack:check@manifests statefulstack:lint@manifests
         pass_filenames: false

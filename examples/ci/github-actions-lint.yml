@@ -8,7 +8,7 @@ on:
 
 permissions:
   contents: read
-  security-events: write # the upload needs this, and in private repositories the next
+  security-events: write # for the upload; private repositories also need the next permission
   actions: read
 
 jobs:

@@ -36,7 +36,7 @@ plan:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:
     FAIL_ON: rejected,at-risk,ignored
-    GIT_DEPTH: "0" # with the commit that the merge request started from
+    GIT_DEPTH: "0" # includes the merge base
   script:
     - >-
       mvn compile statefulstack:plan@manifests -Dstatefulstack.from="$CI_MERGE_REQUEST_DIFF_BASE_SHA:manifests"

@@ -8,7 +8,7 @@ import java.util.List;
 public final class Platform implements StackProvider {
     @Override
     public List<Environment> environments() {
-        // What all environments share. The name cannot change after the first apply.
+        // Settings that all environments share. The name cannot change after the first apply.
         var @{system} = StatefulStack.@{system}("@{name}")
                 .image("@{image}");
 

@@ -1,3 +1,3 @@
-// Run when the command is started for the first time, to see which classes it needs.
+// The launcher runs this script at the first start, to record which classes the command loads.
 emit(StatefulStack.kafka("kafka").namespace("production").replicas(3));
 /exit

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What Kubernetes will do with the next change of manifests, ours or anybody's.
+ * Predicts what Kubernetes will do when changed manifests are applied. Works on generated and third-party manifests.
  *
  * <pre>
  * {@code Change change = Changes.between(Snapshot.read("HEAD:deploy"), Snapshot.ofFiles("deploy", stack.manifests().files()));
@@ -23,7 +23,7 @@ public final class Changes {
     private Changes() {}
 
     /**
-     * Compares two folders or files, on Kubernetes 1.28.
+     * Compares two directories or files, for Kubernetes 1.28.
      *
      * @throws dev.statefulstack.change.UnusableInputException if one cannot be read, or they have no object in common
      */
@@ -32,7 +32,7 @@ public final class Changes {
     }
 
     /**
-     * Compares two versions, on Kubernetes 1.28.
+     * Compares two versions of the manifests, for Kubernetes 1.28.
      *
      * @throws dev.statefulstack.change.UnusableInputException if they have no object in common
      */
@@ -42,9 +42,9 @@ public final class Changes {
     }
 
     /**
-     * Compares two versions of a repository that has the same objects in a folder for each cluster, on Kubernetes 1.28.
+     * Compares two versions of a repository that has one directory per Kubernetes cluster, for Kubernetes 1.28.
      *
-     * @return what happens in each cluster, by its folder; a single one has an empty name where there are no such folders
+     * @return the change in each cluster, by directory; without such directories, one entry with an empty name
      * @throws dev.statefulstack.change.UnusableInputException if they have no object in common
      */
     public static Map<String, Change> byCluster(Snapshot old, Snapshot now) {
@@ -55,10 +55,10 @@ public final class Changes {
     }
 
     /**
-     * Compares two versions.
+     * Compares two versions of the manifests, for the given Kubernetes versions.
      *
-     * @param from the cluster's version that the old manifests run on
-     * @param to the cluster's version that the new ones are applied to
+     * @param from the Kubernetes version that the old manifests run on
+     * @param to the Kubernetes version that the new manifests are applied to
      * @throws dev.statefulstack.change.UnusableInputException if they have no object in common
      */
     public static Change between(Snapshot old, Snapshot now, KubernetesVersion from, KubernetesVersion to) {

@@ -4,11 +4,11 @@ import dev.statefulstack.command.Commands;
 import dev.statefulstack.files.Utf8Stream;
 import java.io.PrintStream;
 
-/** Where the command line begins. Library users never come here. */
+/** The entry point of the command line. The Java API does not use it. */
 public final class Main {
     private Main() {}
 
-    /** Returns where all is well, because Maven runs it in its own JVM; else ends the JVM with the exit code. */
+    /** Returns on success, because Maven runs this method in Maven's JVM. Otherwise exits with the command's exit code. */
     public static void main(String[] arguments) {
         int exitCode = run(Utf8Stream.out(), Utf8Stream.err(), arguments);
         if (exitCode != 0) {
@@ -16,14 +16,14 @@ public final class Main {
         }
     }
 
-    /** Runs one command, with failures among everything else. See {@link Commands#run}. */
+    /** Runs one command, and writes failures to {@code err}. See {@link Commands#run}. */
     public static int run(PrintStream out, PrintStream err, String... arguments) {
         return run(out, err, err, arguments);
     }
 
     /**
-     * Runs one command. Maven's goals call it by name in the project's own copy of this class, so it takes types of the JDK
-     * only. See {@link Commands#run}.
+     * Runs one command. The Maven goals call this method by reflection in the project's copy of this class, so it takes only
+     * JDK types. See {@link Commands#run}.
      */
     public static int run(PrintStream out, PrintStream err, PrintStream failure, String... arguments) {
         return Commands.run(out, err, failure, arguments);

@@ -1,4 +1,4 @@
-/** Where users begin. */
+/** The entry points: {@link dev.statefulstack.StatefulStack} builds stacks, and {@link dev.statefulstack.Changes} compares manifests. */
 @NullMarked
 package dev.statefulstack;
 

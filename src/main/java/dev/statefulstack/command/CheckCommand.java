@@ -9,27 +9,30 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "check",
-        description = "Compares a folder of manifests with what the stacks give now. Writes nothing.",
+        description = "Checks that a directory of generated manifests is up to date. Writes nothing.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:the folder is up to date",
-            "1:it is not, or a stack, a provider or a script is wrong",
-            "2:the command line is wrong, or a file cannot be read"
+            "0:the directory is up to date",
+            "1:the directory is out of date, or a stack, provider or script has errors",
+            "2:the command line is invalid, or a file cannot be read"
         })
 final class CheckCommand extends ProjectCommand {
     @Mixin
     private final TargetOptions target = new TargetOptions();
 
     @Option(
-            names = "--mend",
+            names = "--fix-hint",
             paramLabel = "COMMAND",
-            description = "What to type to bring the folder up to date; it is only shown.")
-    private String mend = "the command generate with the same options";
+            description = "The command to suggest if the directory is out of date. It is printed, never run.")
+    private @Nullable String fixHint;
+
+    @Option(names = "--mend", paramLabel = "COMMAND", description = "Deprecated: use --fix-hint.")
+    private String defaultFixHint = "the command generate with the same options";
 
     @Override
     String run(Project project) throws Problem, IOException {
-        return line(project.check(target.target(), mend));
+        return line(project.check(target.target(), fixHint == null ? defaultFixHint : fixHint));
     }
 }

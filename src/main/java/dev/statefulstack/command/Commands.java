@@ -19,15 +19,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** All commands, and the output that they share. */
+/** The top-level command, and the output streams that its subcommands share. */
 @Command(
         name = "statefulstack",
-        description = "Kubernetes manifests for stateful systems.",
+        description = "Generates, checks and applies Kubernetes manifests for stateful systems.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         synopsisSubcommandLabel = "COMMAND")
 public final class Commands {
-    /** In the order in which the help lists them. */
+    /** In the order of the help. */
     private static final List<Class<?>> ALL = List.of(
             InitCommand.class,
             RunCommand.class,
@@ -58,15 +58,14 @@ public final class Commands {
     /**
      * Runs one command.
      *
-     * @param out gets what the command was asked for
-     * @param err gets everything else
-     * @param failure gets why a project's manifests cannot be had, which is to be told from warnings and from what
-     *     users' code prints
-     * @return the exit code: 0 good, 1 what the command looked at is wrong, 2 the command was given something unusable
+     * @param out receives the command's result
+     * @param err receives warnings, and what users' code prints
+     * @param failure receives the reason for a failure, so that the caller can separate it from warnings
+     * @return the exit code: 0 for success, 1 if the command found a problem, 2 for invalid input, 3 if apply paused
      */
     public static int run(PrintStream out, PrintStream err, PrintStream failure, String... arguments) {
-        Utf8Stream said = Utf8Stream.to(err);
-        return run(Utf8Stream.to(out), said, failure == err ? said : Utf8Stream.to(failure), arguments);
+        Utf8Stream utf8Err = Utf8Stream.to(err);
+        return run(Utf8Stream.to(out), utf8Err, failure == err ? utf8Err : Utf8Stream.to(failure), arguments);
     }
 
     private static int run(Utf8Stream out, Utf8Stream err, Utf8Stream failure, String... arguments) {
@@ -86,9 +85,9 @@ public final class Commands {
         try {
             exitCode = line.execute(arguments);
         } catch (OutOfMemoryError e) {
-            long most = Runtime.getRuntime().maxMemory() >> 20;
-            failure.println("this needs more memory than the " + most + " MiB that Java may use here\n  fix: name fewer"
-                    + " files, or allow more: JAVA_TOOL_OPTIONS=-Xmx" + 4 * (most / 1024 + 1) + "g");
+            long maxMiB = Runtime.getRuntime().maxMemory() >> 20;
+            failure.println("out of memory: the Java heap is limited to " + maxMiB + " MiB\n  fix: pass fewer"
+                    + " files, or raise the limit: JAVA_TOOL_OPTIONS=-Xmx" + 4 * (maxMiB / 1024 + 1) + "g");
             exitCode = CommandLine.ExitCode.USAGE;
         }
         // A full disk or a closed pipe: the stream swallows the reason.
@@ -101,7 +100,7 @@ public final class Commands {
         return exitCode;
     }
 
-    /** As it is typed; else the message would have the constants' names. */
+    /** picocli's converter would list the names of the enum constants, not the values that users type. */
     private static Layout layout(String text) {
         for (Layout layout : Layout.values()) {
             if (layout.toString().equalsIgnoreCase(text)) {
@@ -120,7 +119,7 @@ public final class Commands {
         }
     }
 
-    /** Only the one that was typed where there is such a command: to look at all of them takes a fifth of a start. */
+    /** Registers only the requested command if it exists: registering all of them takes a fifth of the startup time. */
     private static void addCommands(CommandLine line, String typed) {
         for (Class<?> command : ALL) {
             if (command.getAnnotation(Command.class).name().equals(typed)) {
@@ -134,22 +133,22 @@ public final class Commands {
     }
 
     /**
-     * Whether the command is {@code run SCRIPT} and no more. It needs no picocli then, whose reflection takes longer than
-     * all that a compiled script does: with it, the whole run takes twice as long.
+     * Returns whether the command is {@code run SCRIPT} without options. That case bypasses picocli, whose reflection doubles
+     * the run time of a cached script.
      */
     private static boolean isPlainRun(String[] arguments) {
         return arguments.length == 2
                 && arguments[0].equals("run")
                 && !arguments[1].isEmpty()
-                // An option, or a file of arguments.
+                // An option, or an argument file.
                 && "-@".indexOf(arguments[1].charAt(0)) < 0;
     }
 
-    /** What is wrong and how the command is used, without the page of help that would hide it. */
+    /** Prints the error and the synopsis. The full help would hide the error. */
     private int refuse(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         if (failure != err) {
-            // Who asks for failures apart typed no command line.
+            // Only Maven separates failures, and its user typed no command line.
             failure.println(wrong.getMessage());
             return command.getCommandSpec().exitCodeOnInvalidInput();
         }

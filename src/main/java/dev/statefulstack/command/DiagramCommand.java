@@ -11,17 +11,17 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "diagram",
-        description = "Draws anybody's manifests for Mermaid: Services, sets, pods, who calls whom, and who may.",
+        description = "Prints a Mermaid diagram of any manifests: Services, workloads, pods, connections and allowed traffic.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the diagram was printed",
-            "2:the command line is wrong, something could not be read, or there are no manifests"
+            "2:the command line is invalid, an input cannot be read, or there are no manifests"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class DiagramCommand implements Callable<Integer> {
-    /** Its defaults. Source: mermaid.js.org config.schema.json, maxEdges and maxTextSize. */
+    /** Mermaid's default limits. Source: mermaid.js.org config.schema.json, maxEdges and maxTextSize. */
     private static final int MOST_ARROWS = 500;
 
     private static final int LONGEST = 50_000;
@@ -51,8 +51,8 @@ final class DiagramCommand implements Callable<Integer> {
         if (arrows <= MOST_ARROWS && diagram.length() <= LONGEST) {
             return "";
         }
-        return "note: Mermaid draws up to " + MOST_ARROWS + " arrows and " + LONGEST + " characters, and here are "
-                + arrows + " and " + diagram.length() + "; name a smaller folder"
+        return "note: Mermaid draws up to " + MOST_ARROWS + " arrows and " + LONGEST + " characters, but this diagram has "
+                + arrows + " and " + diagram.length() + "; pass a smaller directory"
                 + (clusters.isEmpty() ? "" : ", such as " + clusters.get(0)) + "\n";
     }
 }

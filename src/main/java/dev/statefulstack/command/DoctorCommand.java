@@ -31,20 +31,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code doctor}: why the pods of a set are not ready. */
+/** {@code doctor}: explains why the pods of a StatefulSet are not ready. */
 @Command(
         name = "doctor",
         description = {
-            "Says why StatefulSets do not work now: the cause first, then what follows from it.",
-            "Reads objects and logs with your kubectl, and changes nothing. Of Secrets, it reads only the certificates of servers."
+            "Diagnoses unhealthy StatefulSets: the root cause first, then its effects.",
+            "Reads objects and logs with your kubectl, and changes nothing. From Secrets, it reads only server certificates."
         },
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:nothing wrong was found",
-            "1:something is wrong",
-            "2:there is no StatefulSet that can be read"
+            "0:no problem was found",
+            "1:a problem was found",
+            "2:no StatefulSet can be read"
         })
 final class DoctorCommand implements Callable<Integer> {
     private static final String KINDS =
@@ -64,17 +64,17 @@ final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
-            description = "The namespace to look at. Default: that of kubectl's context")
+            description = "The namespace to diagnose. Default: the namespace of the kubectl context")
     private @Nullable String namespace;
 
-    @Option(names = "--context", paramLabel = "NAME", description = "That of kubectl. Default: the current one")
+    @Option(names = "--context", paramLabel = "NAME", description = "The kubectl context. Default: the current one")
     private @Nullable String context;
 
     @Option(
             names = "--ask-servers",
             description = {
-                "Also run programs in the pods, with kubectl exec: hostname, getent, df, and the system's own, such as nodetool"
-                        + " status. They change nothing."
+                "Also runs read-only commands in the pods with kubectl exec: hostname, getent, df, and the system's admin"
+                        + " tools, such as nodetool status."
             })
     private boolean asksServers;
 
@@ -82,14 +82,14 @@ final class DoctorCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "20",
-            description = "How long such a program, or reading a log, may take. Default: 20")
+            description = "The timeout for each command in a pod, and for reading each log. Default: 20")
     private int timeout;
 
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
             description = {
-                "What somebody else's kubectl printed, or - for standard input:",
+                "Diagnoses saved output instead of a live cluster; - reads standard input. Create it with:",
                 "kubectl get " + KINDS + " -o yaml"
             })
     private @Nullable String file;
@@ -100,7 +100,7 @@ final class DoctorCommand implements Callable<Integer> {
         try {
             if (file != null && (asksServers || namespace != null || context != null)) {
                 return refuse(
-                        "leave out FILE, or all of --ask-servers, --namespace and --context, which are for a running cluster");
+                        "FILE cannot be combined with --ask-servers, --namespace or --context, which need a live cluster");
             }
             Cluster cluster = new Cluster(context, commands.err);
             List<String> problems = new ArrayList<>();
@@ -113,7 +113,7 @@ final class DoctorCommand implements Callable<Integer> {
                     asksServers ? inParallel(doctor.questions(), question -> answer(cluster, question)) : List.of();
             List<CertificateExpiry> certificates =
                     file == null ? CertificateExpiry.in(objects, Systems.changes(), cluster, problems) : List.of();
-            // After df: an error that is logged later than df showed room is still current.
+            // Logs are read after df: an error that was logged after df showed free space is still current.
             Doctor.Report report = doctor.report(file == null ? logs(cluster, doctor, problems) : List.of(), answers);
             commands.out.print(report.text());
             certificates.forEach(expiry -> commands.out.println(Printable.text(expiry.toString())));
@@ -134,33 +134,33 @@ final class DoctorCommand implements Callable<Integer> {
 
     private String none() {
         return file != null
-                ? file + ": there is no StatefulSet in it"
+                ? file + ": the file contains no StatefulSet"
                 : "there is no StatefulSet in "
-                        + (namespace == null ? "the namespace of kubectl's context" : "the namespace " + namespace)
-                        + "; name another one with -n";
+                        + (namespace == null ? "the namespace of the kubectl context" : "the namespace " + namespace)
+                        + "; select another namespace with -n";
     }
 
-    /** What is not in the file may be in the cluster. */
+    /** A kind that is missing from the file may still exist in the cluster. */
     private static Doctor ofFile(String file, List<String> problems) {
         if (!file.equals("-") && !Files.exists(FileNames.path(file))) {
-            throw new UnusableInputException("there is no file '" + file + "'; for a namespace, type -n " + file);
+            throw new UnusableInputException("there is no file '" + file + "'; for a namespace, use -n " + file);
         }
         List<Document> objects = Snapshot.read(file).documents();
         List<String> unseen = new ArrayList<>(List.of(KINDS.split(",", -1)));
         objects.forEach(object -> unseen.remove(object.kind().toLowerCase(Locale.ROOT) + "s"));
         if (!unseen.isEmpty()) {
-            problems.add("there are none in the file of: " + String.join(", ", unseen));
+            problems.add("the file contains no " + String.join(", ", unseen));
         }
         unseen.add(Doctor.DNS);
         Doctor doctor = new Doctor(objects, unseen, Systems.diagnostics());
         if (!doctor.knowsState()) {
-            throw new UnusableInputException(file + " holds manifests, not what runs in a cluster\n  fix: kubectl get "
+            throw new UnusableInputException(file + " contains manifests, not the live state of a cluster\n  fix: kubectl get "
                     + KINDS + " -o yaml > state.yaml");
         }
         return doctor;
     }
 
-    /** @param problems gets what kubectl says of kinds that this user may not read */
+    /** @param problems receives kubectl's errors about kinds that the user may not list */
     private Doctor ofCluster(Cluster cluster, List<Document> objects, List<String> problems) {
         List<String> get = new ArrayList<>(List.of("get", KINDS, "-o", "yaml"));
         if (namespace != null) {
@@ -170,7 +170,7 @@ final class DoctorCommand implements Callable<Integer> {
         Program.Answer found = cluster.run(SECONDS_TO_GET, get);
         if (found.exitCode() != 0 && found.text().isBlank()) {
             throw new UnusableInputException("kubectl cannot read the cluster: " + found.err()
-                    + "\n  fix: mend that, or give the file that somebody else's kubectl printed");
+                    + "\n  fix: correct that error, or pass a file with saved output of kubectl get (see --help)");
         }
         found.err().lines().forEach(problems::add);
         List<String> unseen = new ArrayList<>();
@@ -180,7 +180,7 @@ final class DoctorCommand implements Callable<Integer> {
             }
         }
         objects.addAll(Snapshot.ofText("kubectl", found.text()).documents());
-        // Who may not see it is told so in the report.
+        // If the user may not list the DNS pods, the report mentions it.
         String dns = cluster.run(
                         SECONDS_TO_GET,
                         List.of("get", "pods", "-n", Doctor.DNS_NAMESPACE, "-l", Doctor.DNS_LABEL, "-o", "yaml"))
@@ -189,7 +189,7 @@ final class DoctorCommand implements Callable<Integer> {
         return new Doctor(objects, unseen, Systems.diagnostics(), readAt);
     }
 
-    /** @param problems gets one line about the logs that cannot be read */
+    /** @param problems receives one line about the logs that cannot be read */
     private List<Log.Text> logs(Cluster cluster, Doctor doctor, List<String> problems) {
         List<Log.Text> texts = new ArrayList<>();
         List<String> failures = new ArrayList<>();
@@ -200,7 +200,7 @@ final class DoctorCommand implements Callable<Integer> {
             }
         }
         if (!failures.isEmpty()) {
-            problems.add(failures.size() + " of " + texts.size() + " logs: "
+            problems.add(failures.size() + " of " + Counts.of(texts.size(), "log") + ": "
                     + Redactor.text(failures.get(0).lines().findFirst().orElse("")));
         }
         return texts;
@@ -210,14 +210,14 @@ final class DoctorCommand implements Callable<Integer> {
 
     private ReadLog read(Cluster cluster, Log log) {
         try {
-            Program.Answer said = cluster.run(timeout, log.words());
-            return new ReadLog(new Log.Text(log, said.text()), said.exitCode() == 0 ? "" : said.err());
+            Program.Answer result = cluster.run(timeout, log.words());
+            return new ReadLog(new Log.Text(log, result.text()), result.exitCode() == 0 ? "" : result.err());
         } catch (UnusableInputException e) {
             return new ReadLog(new Log.Text(log, ""), Objects.toString(e.getMessage()));
         }
     }
 
-    /** What hangs is ended, and some calls run at once, so that this takes seconds also where many servers hang. */
+    /** Calls have a timeout and run in parallel, so that doctor stays fast even if many servers hang. */
     private static <T, R> List<R> inParallel(List<T> inputs, Function<T, R> call) {
         ExecutorService threads = Executors.newFixedThreadPool(CALLS_AT_ONCE);
         try {
@@ -232,7 +232,7 @@ final class DoctorCommand implements Callable<Integer> {
             return results;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UnusableInputException("interrupted while the servers were asked");
+            throw new UnusableInputException("interrupted while querying the servers");
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } finally {
@@ -242,8 +242,8 @@ final class DoctorCommand implements Callable<Integer> {
 
     private Question.Answer answer(Cluster cluster, Question question) {
         try {
-            Program.Answer said = cluster.run(timeout, question.words());
-            return new Question.Answer(question, said.text() + said.err());
+            Program.Answer result = cluster.run(timeout, question.words());
+            return new Question.Answer(question, result.text() + result.err());
         } catch (UnusableInputException e) {
             return new Question.Answer(question, Objects.toString(e.getMessage()), true);
         }

@@ -8,14 +8,14 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "generate",
-        description = "Writes the manifests of a project, and deletes those of stacks that are gone.",
+        description = "Writes a project's manifests to a directory, and deletes the files of removed stacks.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:the folder is up to date",
-            "1:a stack, a provider or a script is wrong; nothing was written",
-            "2:the command line is wrong, or a file cannot be read or written"
+            "0:the directory is up to date",
+            "1:a stack, provider or script has errors; nothing was written",
+            "2:the command line is invalid, or a file cannot be read or written"
         })
 final class GenerateCommand extends ProjectCommand {
     @Mixin

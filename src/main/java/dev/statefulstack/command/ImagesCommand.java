@@ -9,21 +9,21 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "images",
-        description = "Lists the images of a project as the manifests name them, one in each line.",
+        description = "Lists the container images in a project's manifests, one per line.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the list was printed",
-            "1:a stack, a provider or a script is wrong, or there is no such environment",
-            "2:the command line is wrong, or a file cannot be read"
+            "1:a stack, provider or script has errors, or the environment does not exist",
+            "2:the command line is invalid, or a file cannot be read"
         })
 final class ImagesCommand extends TextCommand {
     @Option(
             names = "--pairs",
             description = {
-                "For tools that copy: lists only the images that Environment.registry(...) takes from another registry, each"
-                        + " behind the name that it has there."
+                "Prints SOURCE TARGET for each image that Environment.registry(...) redirects, as input for a tool that"
+                        + " mirrors images."
             })
     private boolean pairs;
 

@@ -12,12 +12,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** The script goes to standard output, what went wrong to standard error. */
+/** Writes the script to standard output, and errors to standard error. */
 @Command(
         name = "import",
         description = {
-            "Prints the script for 'run' that comes closest to anybody's StatefulSets.",
-            "What no stack has words for stands in its comments."
+            "Converts existing StatefulSets to the closest equivalent script for 'run'.",
+            "Unsupported settings are listed in the script's comments."
         },
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
@@ -29,7 +29,7 @@ import picocli.CommandLine.ParentCommand;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the script was printed",
-            "2:the command line is wrong, something could not be read, or there is no StatefulSet"
+            "2:the command line is invalid, an input cannot be read, or there is no StatefulSet"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class ImportCommand implements Callable<Integer> {
@@ -44,7 +44,7 @@ final class ImportCommand implements Callable<Integer> {
         LintResult result = paths.lint(Lint::of).run();
         if (!result.clusters().isEmpty()) {
             main.err.println(
-                    Printable.line(paths + ": there are manifests of several clusters; name the folder of one: "
+                    Printable.line(paths + ": there are manifests of several clusters; pass the directory of one: "
                             + String.join(" or ", result.clusters())));
             return ExitCode.USAGE;
         }
@@ -52,7 +52,7 @@ final class ImportCommand implements Callable<Integer> {
         String script = Adoption.script(result.documents(), failures, Systems.imports());
         if (script.isEmpty() && failures.isEmpty()) {
             main.err.println(Printable.line("there is no StatefulSet in " + paths
-                    + "; pass its manifests, such as those of: kubectl get sts,svc,cm,pdb -o yaml"));
+                    + "; pass its manifests, such as the output of: kubectl get sts,svc,cm,pdb -o yaml"));
         }
         main.out.print(script);
         return script.isEmpty() || !failures.isEmpty() ? ExitCode.USAGE : ExitCode.OK;

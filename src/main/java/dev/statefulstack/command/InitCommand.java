@@ -23,14 +23,14 @@ import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "init",
-        description = "Writes a new project for Maven: a cluster for two environments, with its manifests."
+        description = "Creates a Maven project with one stack for staging and production, and its manifests."
                 + " Overwrites nothing.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:the project was written",
-            "2:the command line is wrong, the folder has such files already, or a file cannot be written"
+            "0:the project was created",
+            "2:the command line is invalid, a file already exists, or a file cannot be written"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class InitCommand implements Callable<Integer> {
@@ -44,7 +44,7 @@ final class InitCommand implements Callable<Integer> {
             paramLabel = "FOLDER",
             arity = "0..1",
             defaultValue = ".",
-            description = "The folder of the project, which may be new. Default: the current one.")
+            description = "The project directory, which is created if necessary. Default: the current one")
     private Path folder;
 
     @Option(
@@ -53,13 +53,13 @@ final class InitCommand implements Callable<Integer> {
             defaultValue = "kafka",
             completionCandidates = SystemNames.class,
             converter = ByName.class,
-            description = "${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+            description = "The system to deploy: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}")
     private Systems.Known system;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "The name of the cluster, which cannot change later. Default: the name of the system.")
+            description = "The name of the stack, which cannot change after the first apply. Default: the system's name")
     private @Nullable String name;
 
     @Override
@@ -70,9 +70,9 @@ final class InitCommand implements Callable<Integer> {
         if (name != null && !Names.isServiceName(name)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--name: Kubernetes refuses '" + name
-                            + "'; use lower-case letters, digits and dashes, with a letter"
-                            + " first and no dash at the end");
+                    "--name: Kubernetes rejects '" + name
+                            + "'; use lower-case letters, digits and dashes, start with a letter,"
+                            + " and do not end with a dash");
         }
         try {
             new NewProject(
@@ -93,7 +93,7 @@ final class InitCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /** What the option can be. */
+    /** The values of {@code --system}. */
     static final class SystemNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -101,7 +101,7 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    /** Reads the option. */
+    /** Parses {@code --system}. */
     static final class ByName implements ITypeConverter<Systems.Known> {
         @Override
         public Systems.Known convert(String name) {
@@ -111,22 +111,22 @@ final class InitCommand implements Callable<Integer> {
                 }
             }
             throw new TypeConversionException(
-                    "there is no '" + name + "'; write one of " + String.join(", ", new SystemNames()));
+                    "unknown system '" + name + "'; use one of " + String.join(", ", new SystemNames()));
         }
     }
 
     private String next() {
         String enter = folder.normalize().toString().isEmpty() ? "" : "  cd \"" + folder + "\"\n";
         return """
-                The project is ready. %s says which clusters there are.
+                The project is ready. %s defines the stacks.
 
                 Check that the manifests match it, as your CI will do:
                 %s  mvn verify
 
-                After a change, write the manifests again:
+                After a change, regenerate the manifests:
                   mvn compile statefulstack:generate
 
-                Start the cluster in the namespace staging:
+                Deploy to the namespace staging:
                   kubectl create namespace staging
                   kubectl apply -f manifests/staging/""".formatted(NewProject.SOURCE, enter);
     }

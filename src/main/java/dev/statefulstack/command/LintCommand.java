@@ -21,21 +21,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Findings go to standard output, what went wrong to standard error. */
+/** Writes findings to standard output, and errors to standard error. */
 @Command(
         name = "lint",
-        description = "Looks for mistakes around StatefulSets and headless Services in anybody's YAML.",
+        description = "Checks any YAML for mistakes in StatefulSets, headless Services and related objects.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:nothing at --fail-on or over was found",
-            "1:something was",
-            "2:the command line is wrong, or something could not be read"
+            "0:no finding has the --fail-on severity or higher",
+            "1:at least one finding has that severity or higher",
+            "2:the command line is invalid, or an input cannot be read"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class LintCommand implements Callable<Integer> {
-    /** From which severity on the exit code is 1. */
+    /** The lowest severity that causes exit code 1. */
     enum FailOn {
         error,
         warning
@@ -43,7 +43,7 @@ final class LintCommand implements Callable<Integer> {
 
     private static final String BASELINE = ".statefulstack-lint";
 
-    /** How findings are written. */
+    /** The output format. */
     enum Format {
         text,
         json,
@@ -61,36 +61,36 @@ final class LintCommand implements Callable<Integer> {
             names = "--fail-on",
             paramLabel = "SEVERITY",
             defaultValue = "warning",
-            description = "error or warning; infos never fail. Default: ${DEFAULT-VALUE}")
+            description = "The lowest severity that causes exit code 1: error or warning. Default: ${DEFAULT-VALUE}")
     private FailOn failOn;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "text",
-            description = "text, json, sarif, or gitlab for its Code Quality report. Default: ${DEFAULT-VALUE}")
+            description = "The output format: text, json, sarif, or gitlab (Code Quality report). Default: ${DEFAULT-VALUE}")
     private Format format;
 
-    @Option(names = "--namespace", paramLabel = "NAME", description = "the namespace of manifests that name none")
+    @Option(names = "--namespace", paramLabel = "NAME", description = "The namespace of objects that do not set one.")
     private @Nullable String namespace;
 
     @Option(
             names = "--kubernetes-version",
             paramLabel = "VERSION",
-            description = "the oldest Kubernetes that the manifests are for, such as 1.28")
+            description = "The oldest Kubernetes version that the manifests must support, such as 1.28.")
     private @Nullable String kubernetesVersion;
 
-    @Option(names = "--infos", description = "Lists findings of severity info too; else they are counted.")
+    @Option(names = "--infos", description = "Also lists info findings. By default, they are only counted.")
     private boolean infos;
 
     @Option(
             names = "--baseline",
             paramLabel = "FILE",
             description =
-                    "Findings that are known and left out, one on each line. Default: " + BASELINE + ", if it is there")
+                    "A file of known findings to suppress, one per line. Default: " + BASELINE + ", if it exists")
     private @Nullable Path baseline;
 
-    @Option(names = "--write-baseline", description = "Writes today's warnings and errors into that file.")
+    @Option(names = "--write-baseline", description = "Writes the current warnings and errors to the baseline file.")
     private boolean writeBaseline;
 
     @Override
@@ -107,7 +107,7 @@ final class LintCommand implements Callable<Integer> {
         }
         if (baseline != null && !writeBaseline && !Files.exists(baseline)) {
             main.err.println(Printable.line(
-                    "cannot read " + FileNames.text(baseline) + ": there is no such file; --write-baseline makes it"));
+                    "cannot read " + FileNames.text(baseline) + ": there is no such file; --write-baseline creates it"));
             return CommandLine.ExitCode.USAGE;
         }
         Path known = baseline == null ? Path.of(BASELINE) : baseline;
@@ -140,7 +140,7 @@ final class LintCommand implements Callable<Integer> {
         }
         long known = text.lines().filter(line -> !line.startsWith("#")).count();
         main.out.println(FileNames.text(baseline) + " lists " + known + (known == 1 ? " finding" : " findings")
-                + (known == 0 ? "" : "; write the reasons behind the #"));
+                + (known == 0 ? "" : "; add a reason after each #"));
         return 0;
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Parameters;
 
-/** Where anybody's manifests are. */
+/** The paths of the manifests to read, generated or third-party. */
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class PathArguments {
     private static final String STANDARD_INPUT = "-";
@@ -19,10 +19,10 @@ final class PathArguments {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
-            description = "files, folders, patterns such as 'k8s/**.yaml', or - for standard input")
+            description = "Files, directories, glob patterns such as 'k8s/**.yaml', or - for standard input.")
     private List<String> paths;
 
-    /** @param ofFiles makes a lint of files, folders and patterns */
+    /** @param ofFiles creates a {@link Lint} for files, directories and patterns */
     Lint lint(Function<String[], Lint> ofFiles) {
         List<String> files = new ArrayList<>(paths);
         boolean input = files.removeIf(STANDARD_INPUT::equals);
@@ -30,11 +30,11 @@ final class PathArguments {
         return input ? lint.input(System.in) : lint;
     }
 
-    /** Says what could not be read, for commands that leave nothing out without a word. */
+    /** Prints and returns the inputs that could not be read, so that a command never skips one silently. */
     static List<String> tellFailures(LintResult result, PrintStream err) {
         List<String> failures = new ArrayList<>(result.failures());
         for (Finding finding : result.findings()) {
-            // Nobody can allow what makes a file illegible. A number in place of a text is legible.
+            // Only rules that cannot be silenced make a file unreadable. A number instead of a string does not.
             boolean isFatal =
                     finding.id().startsWith("yaml-") && !finding.rule().canBeSilenced();
             if (isFatal && finding.severity() == Severity.ERROR) {

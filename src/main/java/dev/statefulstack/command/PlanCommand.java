@@ -30,26 +30,26 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "plan",
         description = {
-            "Says what Kubernetes will do when the manifests NEW are applied over OLD.",
-            "Without NEW, the stacks of the project are NEW, and OLD is the folder that they were written to."
+            "Shows what Kubernetes will do when the manifests NEW are applied over OLD.",
+            "Without NEW, compares the project's stacks with OLD, the directory that generate wrote."
         },
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:nothing that --fail-on names",
-            "1:something that --fail-on names",
-            "2:a version or a part that changed cannot be compared, or both have nothing in common"
+            "0:the change has none of the --fail-on effects",
+            "1:the change has a --fail-on effect",
+            "2:OLD, NEW or a changed part cannot be compared, or OLD and NEW have no object in common"
         })
 final class PlanCommand implements Callable<Integer> {
-    /** How verdicts are told. */
+    /** The output format. */
     enum Format {
         text,
         json,
         markdown
     }
 
-    /** Who applies the manifests. */
+    /** The tool that applies the manifests. */
     enum By {
         kubectl,
         argocd,
@@ -75,19 +75,19 @@ final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--applied-by",
             paramLabel = "TOOL",
-            description = "Who applies the manifests: ${COMPLETION-CANDIDATES}. Argo CD and Flux would undo some steps."
-                    + " Default: ${DEFAULT-VALUE}")
+            description = "The tool that applies the manifests: ${COMPLETION-CANDIDATES}. Argo CD and Flux would revert"
+                    + " some manual steps. Default: ${DEFAULT-VALUE}")
     private By appliedBy = By.kubectl;
 
-    @Option(names = "--prune", description = "Argo CD or Flux also deletes what is no longer in the manifests.")
+    @Option(names = "--prune", description = "Assumes that Argo CD or Flux deletes objects that were removed from the manifests.")
     private boolean prune;
 
     @Option(
             names = "--fail-on",
             paramLabel = "EFFECT",
             split = ",",
-            description = "what ends with 1: rejected, at-risk, ignored, left-behind, rolls, in-place, edited, created,"
-                    + " no-effect, or none. Default: rejected,at-risk,ignored")
+            description = "The effects that cause exit code 1: rejected, at-risk, ignored, left-behind, rolls, in-place,"
+                    + " edited, created, no-effect, or none. Default: rejected,at-risk,ignored")
     private @Nullable List<String> failOn;
 
     @Option(
@@ -95,20 +95,20 @@ final class PlanCommand implements Callable<Integer> {
             paramLabel = "FORMAT",
             defaultValue = "text",
             description =
-                    "text; json, which has a list of environments where there is no NEW; or markdown, a comment for"
-                            + " the pull request. Default: text")
+                    "The output format: text, json (a list of environments if NEW is omitted), or markdown (a pull"
+                            + " request comment). Default: text")
     private Format format = Format.text;
 
     @Option(
             names = "--kubernetes-version",
             paramLabel = "VERSION",
-            description = "of the cluster that NEW is applied to. Default: ${DEFAULT-VALUE}")
+            description = "The Kubernetes version that NEW is applied to. Default: ${DEFAULT-VALUE}")
     private String kubernetes = KubernetesVersion.DEFAULT;
 
     @Option(
             names = "--from-kubernetes-version",
             paramLabel = "VERSION",
-            description = "of the cluster that OLD runs on, where the cluster is upgraded too. Default: the same")
+            description = "The Kubernetes version that OLD runs on, if you also upgrade Kubernetes. Default: the same version")
     private @Nullable String from;
 
     @Override
@@ -123,7 +123,7 @@ final class PlanCommand implements Callable<Integer> {
         KubernetesVersion was = from == null ? to : version("--from-kubernetes-version", from);
         List<Effect> failing = failing();
         if (prune && appliedBy == By.kubectl) {
-            throw unusable("--prune", "kubectl", "say who deletes objects: --applied-by argocd or flux");
+            throw unusable("--prune", "kubectl", "set the tool that prunes: --applied-by argocd or flux");
         }
         try {
             boolean fails = false;
@@ -184,7 +184,7 @@ final class PlanCommand implements Callable<Integer> {
                 throw unusable(
                         "--fail-on",
                         id,
-                        "say rejected, at-risk, ignored, left-behind, rolls, in-place, edited, created,"
+                        "use rejected, at-risk, ignored, left-behind, rolls, in-place, edited, created,"
                                 + " no-effect, or none alone");
             }
         }
@@ -194,13 +194,13 @@ final class PlanCommand implements Callable<Integer> {
     private KubernetesVersion version(String option, String text) {
         KubernetesVersion version = KubernetesVersion.parse(text);
         if (version == null || version.compareTo(KubernetesVersion.FLOOR) < 0) {
-            throw unusable(option, text, "say " + KubernetesVersion.FLOOR + " or later, such as 1.34");
+            throw unusable(option, text, "use " + KubernetesVersion.FLOOR + " or later, such as 1.34");
         }
         return version;
     }
 
     private ParameterException unusable(String option, String text, String instead) {
         return new ParameterException(
-                Objects.requireNonNull(spec).commandLine(), option + ": '" + text + "' is unknown here; " + instead);
+                Objects.requireNonNull(spec).commandLine(), option + ": '" + text + "' is not valid here; " + instead);
     }
 }

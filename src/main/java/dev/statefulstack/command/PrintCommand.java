@@ -8,14 +8,14 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "print",
-        description = "Prints the manifests of a project.",
+        description = "Prints a project's manifests to standard output.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the manifests were printed",
-            "1:a stack, a provider or a script is wrong, or there is no such environment",
-            "2:the command line is wrong, or a file cannot be read"
+            "1:a stack, provider or script has errors, or the environment does not exist",
+            "2:the command line is invalid, or a file cannot be read"
         })
 final class PrintCommand extends TextCommand {
     @Override

@@ -4,9 +4,9 @@ import dev.statefulstack.files.Utf8Stream;
 import dev.statefulstack.project.Progress;
 import java.io.Console;
 
-/** A line on a terminal that tells how far long work has come, and goes away when it is done. */
+/** A progress indicator on a terminal, which is erased when the work is done. */
 final class ProgressLine implements Progress, AutoCloseable {
-    /** Between two looks of a person, in nanoseconds. Short work shows nothing. */
+    /** The interval between updates, in nanoseconds. Work that finishes sooner shows no progress. */
     private static final long STEP = 500_000_000;
 
     private final Utf8Stream err;
@@ -20,13 +20,13 @@ final class ProgressLine implements Progress, AutoCloseable {
         this.isShown = isShown;
     }
 
-    /** Silent where nobody looks: in a file, in a pipe, and under Maven. */
+    /** Shows nothing in a file, in a pipe or under Maven. */
     static ProgressLine on(Utf8Stream err) {
         return new ProgressLine(err, err.isOfJvm() && isTerminal());
     }
 
-    /** From Java 22 on there is a console without a terminal as well, and a method that tells. */
-    @SuppressWarnings("SystemConsoleNull") // the other case is asked about below
+    /** Since Java 22, a console can exist without a terminal, and {@code Console.isTerminal} distinguishes the two. */
+    @SuppressWarnings("SystemConsoleNull") // the non-null case is handled below
     static boolean isTerminal() {
         Console console = System.console();
         if (console == null) {
@@ -44,7 +44,7 @@ final class ProgressLine implements Progress, AutoCloseable {
         done += stacks;
         if (isShown && System.nanoTime() > next) {
             next = System.nanoTime() + STEP;
-            show(done + " stacks");
+            show(Counts.of(done, "stack"));
         }
     }
 

@@ -10,12 +10,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** A command about the stacks of a project. */
+/** A command that works on the stacks of a project. */
 @SuppressWarnings("NullAway.Init") // picocli sets the parent
 abstract class ProjectCommand implements Callable<Integer> {
-    static final String ENDED = "the JVM was ended before the command was"
-            + "\n  why: the run was interrupted, or a provider, an edit or a library of theirs calls System.exit"
-            + "\n  fix: throw an exception where the stacks cannot be told";
+    static final String ENDED = "the JVM exited before the command finished"
+            + "\n  why: the run was interrupted, or a provider, an edit or one of their libraries calls System.exit"
+            + "\n  fix: throw an exception instead of calling System.exit";
 
     @ParentCommand
     private Commands main;
@@ -23,17 +23,17 @@ abstract class ProjectCommand implements Callable<Integer> {
     @Mixin
     private final SourceOptions sources = new SourceOptions();
 
-    /** Does what the command is for, and answers what to print. */
+    /** Runs the command, and returns the text to print. */
     abstract String run(Project project) throws Problem, IOException;
 
     @Override
     public final Integer call() {
         sources.refuseNone("");
         if (main.failure == main.err) {
-            // Maven's goals name the usual folders, which a project may lack.
+            // The Maven goals pass default directories, which a project may lack.
             sources.refuseMissing();
         }
-        // All of it: stacks run their edits when they are asked for manifests.
+        // The whole command counts as user code: stacks run their edits when they generate manifests.
         return UserCode.run(main.err, ENDED, this::exitCode);
     }
 
@@ -51,7 +51,7 @@ abstract class ProjectCommand implements Callable<Integer> {
         }
     }
 
-    /** The line of progress is gone when this returns, so that nothing is written behind it. */
+    /** Erases the progress line before it returns, so that the output starts on an empty line. */
     private String answer() throws Problem, IOException {
         try (ProgressLine progress = ProgressLine.on(main.err)) {
             return run(sources.project(main.err, progress));

@@ -9,16 +9,16 @@ import picocli.CommandLine.Command;
 @Command(
         name = "requirements",
         description = {
-            "Lists what must exist before the first apply: Secrets with their keys, storage classes, settings of nodes.",
-            "Each with the command that creates it, or shows whether it is there. Asks no cluster."
+            "Lists the prerequisites of the first apply: Secrets and their keys, StorageClasses, and node settings.",
+            "Each comes with a command that creates or verifies it. Does not contact a cluster."
         },
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the list was printed",
-            "1:a stack, a provider or a script is wrong, or there is no such environment",
-            "2:the command line is wrong, or a file cannot be read"
+            "1:a stack, provider or script has errors, or the environment does not exist",
+            "2:the command line is invalid, or a file cannot be read"
         })
 final class RequirementsCommand extends TextCommand {
     @Override

@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What it would mean to apply the manifests of a folder that have just changed. Only stacks with a changed file are read:
- * the folder may have thousands.
+ * The risks of applying the manifests that {@code generate} has just changed. Reads only stacks with a changed file, because
+ * the directory may have thousands.
  */
 final class Risks {
     private static final KubernetesVersion VERSION =
@@ -34,7 +34,7 @@ final class Risks {
         this.target = target;
     }
 
-    /** Reads what the folder holds before these files of it change. */
+    /** Saves the old content before these files change. */
     void remember(Set<String> changing) {
         this.changing = changing;
         before = texts();
@@ -49,7 +49,7 @@ final class Risks {
         String folder = target.folder().toString();
         String list = Snapshot.texts(folder, List.of(WrittenFiles.LIST)).getOrDefault(WrittenFiles.LIST, "");
         WrittenFiles.byEnvironment(list, List.of()).forEach((environment, files) -> {
-            // Where each object has a file, those of a stack have a folder.
+            // With one file per object, a comparison also needs the unchanged files.
             List<String> read = target.layout() == Layout.RESOURCE && !Collections.disjoint(files, changing)
                     ? files
                     : files.stream().filter(changing::contains).toList();
@@ -61,9 +61,9 @@ final class Risks {
     }
 
     /**
-     * For each environment with a danger: a line for each danger, and how to apply the change; empty where there is none.
+     * Returns, for each environment with risks, one line per risk and the steps to apply the change. Empty without risks.
      *
-     * @param origins the lines of the user's code that files come from, by their paths in the folder
+     * @param origins the source lines that the files come from, by path in the directory
      */
     String text(Map<String, Object> origins) {
         StringBuilder out = new StringBuilder();
@@ -75,7 +75,7 @@ final class Risks {
                     Snapshot now = Snapshot.ofFiles(folder, files, origins);
                     tell(environment, Systems.change(Snapshot.ofFiles(folder, old), now, VERSION, VERSION), out);
                 } catch (UnusableInputException edited) {
-                    // Somebody had changed the old files by hand.
+                    // The old files were edited manually, and cannot be compared.
                 }
             }
         });

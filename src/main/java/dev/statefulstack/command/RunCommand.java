@@ -10,21 +10,21 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "run",
-        description = "Evaluates a jshell script and prints the manifests of the stacks that it emits.",
+        description = "Runs a jshell script, and prints the manifests of the stacks that it emits.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the manifests were printed",
-            "1:the script or its stacks are wrong, or it emits none",
-            "2:the command line is wrong, or the script cannot be read"
+            "1:the script or its stacks have errors, or it emits no stack",
+            "2:the command line is invalid, or the script cannot be read"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class RunCommand implements Callable<Integer> {
     @ParentCommand
     private Commands main;
 
-    @Parameters(paramLabel = "SCRIPT", description = "such as examples/kafka.jsh")
+    @Parameters(paramLabel = "SCRIPT", description = "The script, such as examples/kafka.jsh.")
     private String script;
 
     @Option(names = "--no-cache", description = "Compiles the script even if it has not changed.")

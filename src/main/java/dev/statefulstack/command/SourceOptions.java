@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Where the stacks of a project come from, on the command line. */
+/** The options that select the sources of a project's stacks. */
 @SuppressWarnings("NullAway.Init") // picocli sets the command
 final class SourceOptions {
     @Spec(Spec.Target.MIXEE)
@@ -25,38 +25,37 @@ final class SourceOptions {
             names = "--classes",
             paramLabel = "FOLDER",
             description =
-                    "Compiled classes that are searched for providers of stacks. Libraries that they need must be on the"
-                            + " class path.")
+                    "A directory of compiled classes to scan for StackProvider implementations. Their dependencies must be"
+                            + " on the class path.")
     private final List<Path> classes = new ArrayList<>();
 
     @Option(
             names = "--provider",
             paramLabel = "CLASS",
-            description = "A provider of stacks, by name. Nothing is searched then.")
+            description = "The class name of a StackProvider. Disables scanning.")
     private final List<String> providers = new ArrayList<>();
 
     @Option(
             names = "--scripts",
             paramLabel = "PATH",
             description =
-                    "A jshell script, or a folder of them; those in a folder of it belong to the environment of that name.")
+                    "A jshell script, or a directory of scripts. Each subdirectory is an environment of the same name.")
     private @Nullable Path scripts;
 
-    @Option(names = "--stack-traces", description = "Shows where a provider throws in full.")
+    @Option(names = "--stack-traces", description = "Prints the full stack trace if a provider throws an exception.")
     private boolean stackTraces;
 
     @Option(names = "--no-cache", description = "Compiles scripts even if they have not changed.")
     private boolean noCache;
 
-    @Option(names = "--infos", description = "Lists findings of severity info too; else they are counted.")
+    @Option(names = "--infos", description = "Also lists info findings. By default, they are only counted.")
     private boolean infos;
 
-    /** A project whose stacks come from there. */
     Project project(PrintStream err, Progress progress) {
         return new Project(sources(), err, infos, progress);
     }
 
-    /** A project of one script, whatever the options name. */
+    /** Returns a project for this script, which replaces {@code --scripts}. */
     Project project(Path script, PrintStream err) {
         if (!Files.isRegularFile(script)) {
             throw new ParameterException(command.commandLine(), "there is no script " + script);
@@ -70,20 +69,20 @@ final class SourceOptions {
     }
 
     /**
-     * Looks whether one was used.
+     * Fails if no source option is set.
      *
-     * @param before what else is missing, to be said first
+     * @param before a prefix for the message, which names what else is missing
      */
     void refuseNone(String before) {
         if (!areGiven()) {
             throw new ParameterException(
                     command.commandLine(),
-                    before + "nothing says where the project's stacks come from; use --classes, --provider or --scripts"
-                            + (before.isEmpty() ? "" : ", or name a folder or file as NEW"));
+                    before + "no source of stacks is set; use --classes, --provider or --scripts"
+                            + (before.isEmpty() ? "" : ", or pass a directory or file as NEW"));
         }
     }
 
-    /** Looks whether the folders and files are there: a mistyped one would look like a project without stacks. */
+    /** Fails if a path does not exist: a mistyped path would look like a project without stacks. */
     void refuseMissing() {
         for (Path folder : classes) {
             refuseMissing("--classes", folder);

@@ -10,20 +10,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Where the manifests of a project are, on the command line. */
+/** The options that describe a project's output directory. */
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class TargetOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--output", paramLabel = "FOLDER", required = true, description = "The folder of the manifests.")
+    @Option(names = "--output", paramLabel = "FOLDER", required = true, description = "The directory of the generated manifests.")
     private Path output;
 
     @Option(
             names = "--layout",
             paramLabel = "LAYOUT",
-            description = "One file for each stack, or one for each resource: ${COMPLETION-CANDIDATES}."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "One file per stack, or one per resource: ${COMPLETION-CANDIDATES}."
+                    + " Default: ${DEFAULT-VALUE}")
     private Layout layout = Layout.STACK;
 
     @Option(names = "--kustomization", description = "Adds a kustomization.yaml to each environment.")
@@ -32,13 +32,13 @@ final class TargetOptions {
     @Option(
             names = "--owner",
             paramLabel = "NAME",
-            description = "Whose stacks these are. A folder takes those of one owner.")
+            description = "The name of the project that owns the directory. Prevents projects from overwriting each other.")
     private String owner = "";
 
     @Option(
             names = "--keep",
             paramLabel = "PATTERN",
-            description = "Manifests in the folder that are not made from stacks and belong there, such as base/**.")
+            description = "A glob pattern for hand-written manifests that belong in the directory, such as base/**. Repeatable.")
     private final List<String> kept = new ArrayList<>();
 
     Project.Target target() {

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** A command that prints a text about the environments of a project. */
+/** A command that prints text for the selected environments of a project. */
 abstract class TextCommand extends ProjectCommand {
     @Option(
             names = "--environment",
             paramLabel = "NAME",
-            description = "Takes this one alone; may be said several times. Default: all.")
+            description = "Selects this environment. Repeatable. Default: all")
     private final List<String> environments = new ArrayList<>();
 
-    /** The text about the environments with these names; about all where there are none. */
+    /** Returns the text for these environments, or for all if the list is empty. */
     abstract String run(Project project, List<String> environments) throws Problem, IOException;
 
     @Override

@@ -27,14 +27,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Which versions {@code plan} compares: two that are named, or what the project gives now with what is applied today. */
+/** The options that select what {@code plan} compares: two given versions, or the project's stacks and the applied version. */
 @SuppressWarnings("NullAway.Init") // picocli sets the command
 final class VersionOptions {
     /**
      * Two versions of an environment.
      *
-     * @param heading what to say before them
-     * @param cluster what has the old one; null where that is in files
+     * @param heading the text to print before the plan
+     * @param cluster the cluster that has the old version; null if it is in files
      */
     record Comparison(
             String environment, String heading, @Nullable Cluster cluster, Snapshot old, Snapshot now) {
@@ -53,50 +53,50 @@ final class VersionOptions {
     @Parameters(
             index = "0",
             paramLabel = "OLD",
-            description = "what is applied today: a folder, a file, or a folder of a git revision such as HEAD:deploy")
+            description = "The applied manifests: a directory, a file, or a directory at a Git revision, such as HEAD:deploy.")
     private String old = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "NEW",
-            description = "what is to be applied; - reads it from standard input. Default: the project's stacks")
+            description = "The manifests to apply, or - for standard input. Default: the project's stacks")
     private @Nullable String now;
 
     @Option(
             names = "--layout",
             paramLabel = "LAYOUT",
-            description = "How the project's stacks are shared out to files: ${COMPLETION-CANDIDATES}."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "How the project's manifests are split into files: ${COMPLETION-CANDIDATES}."
+                    + " Default: ${DEFAULT-VALUE}")
     private Layout layout = Layout.STACK;
 
     @Option(
             names = "--against",
             paramLabel = "REVISION",
-            description = "What is applied today is the folder OLD as it was where this branch left REVISION, such as"
-                    + " origin/main. There is no NEW then.")
+            description = "Compares with the directory OLD at the merge base of this branch and REVISION, such as"
+                    + " origin/main. Omit NEW.")
     private @Nullable String against;
 
     @Option(
             names = "--live",
             description =
-                    "What is applied today is what the cluster has; your kubectl reads it, and asks the API server"
-                            + " whether it takes the change. The only version that you name is the new one.")
+                    "Compares with the live cluster, and validates the change with a server-side dry run. Uses your"
+                            + " kubectl. Pass only the new manifests.")
     private boolean live;
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "That of kubectl, for --live. Default: the current one")
+            description = "The kubectl context for --live. Default: the current one")
     private @Nullable String context;
 
     @Option(
             names = "--environment",
             paramLabel = "NAME",
-            description = "Looks at this one of the project's alone; may be said several times. Default: all.")
+            description = "Selects this environment of the project. Repeatable. Default: all")
     private final List<String> environments = new ArrayList<>();
 
-    /** Whether two versions are named. */
+    /** Returns whether both OLD and NEW are given. */
     boolean areNamed() {
         return now != null;
     }
@@ -106,19 +106,19 @@ final class VersionOptions {
         return now == null && against == null && !live && Files.exists(FileNames.path(old));
     }
 
-    /** One, or one for each of the project's environments: those may have objects of the same names. */
+    /** Returns one comparison per environment, because environments may have objects with the same names. */
     List<Comparison> comparisons(SourceOptions sources, PrintStream err) throws Problem, IOException {
         if (now != null && (live || against != null)) {
-            throw unusable("NEW", now, "with --live or --against, give only one folder");
+            throw unusable("NEW", now, "with --live or --against, pass only one directory");
         }
         if (live && against != null) {
-            throw unusable("--against", against, "--live says what is applied today");
+            throw unusable("--against", against, "use either --live or --against");
         }
         Cluster cluster = live ? new Cluster(context, err) : null;
         String place = live ? "" : against == null ? old : Snapshot.base(old, against);
         if (now != null || ((live || against != null) && !sources.areGiven())) {
             Snapshot manifests = Snapshot.read(now == null ? old : now);
-            // The branch may have made the folder; and what a cluster has is asked for later.
+            // The directory may be new on this branch. The live state is read later.
             Snapshot before = place.isEmpty() && (live || against != null)
                     ? Snapshot.ofFiles(old, Map.of())
                     : Snapshot.read(place);
@@ -128,7 +128,7 @@ final class VersionOptions {
             }
             if (live && clusters.size() > 1) {
                 throw new UnusableInputException(manifests.name()
-                        + " has manifests of several clusters; name the folder of"
+                        + " has manifests of several clusters; pass the directory of"
                         + " the one that kubectl reads: "
                         + String.join(
                                 " or ",
@@ -165,18 +165,18 @@ final class VersionOptions {
         return comparisons;
     }
 
-    /** Other files of the folder are not the project's. Empty where nothing was written yet. */
+    /** Returns the list of generated files; other files are not the project's. Empty if nothing was generated yet. */
     private static String listOfWritten(String place) throws Problem {
         String list = Snapshot.texts(place, List.of(WrittenFiles.LIST)).get(WrittenFiles.LIST);
         if (list == null && (Files.exists(FileNames.path(place)) || place.indexOf(':') > 0)) {
-            throw Problem.unreadable(place + " holds no list of the files that were written there, " + WrittenFiles.LIST
-                    + "; let generate write the folder, or name a folder as NEW");
+            throw Problem.unreadable(place + " has no list of generated files, " + WrittenFiles.LIST
+                    + "; run generate for this directory, or pass a directory as NEW");
         }
         return list == null ? "" : list;
     }
 
     private static String heading(String environment, boolean isFirst) {
-        return (isFirst ? "" : "\n") + "== " + (environment.isEmpty() ? "the environment without a name" : environment)
+        return (isFirst ? "" : "\n") + "== " + (environment.isEmpty() ? "the unnamed environment" : environment)
                 + "\n";
     }
 
@@ -189,6 +189,6 @@ final class VersionOptions {
     }
 
     private ParameterException unusable(String option, String text, String instead) {
-        return new ParameterException(command.commandLine(), option + ": '" + text + "' is unknown here; " + instead);
+        return new ParameterException(command.commandLine(), option + ": '" + text + "' is not valid here; " + instead);
     }
 }

@@ -13,8 +13,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Fails where the folder of manifests does not match the stacks: a file is missing, changed or left over. Writes
- * nothing.
+ * Fails if the generated manifests are out of date: a file is missing, changed or left over. Writes nothing.
  */
 @Mojo(
         name = "check",
@@ -28,7 +27,7 @@ public final class CheckMojo extends FolderMojoBase {
     private static final String COMMITTED =
             "<outputDirectory>${project.basedir}/manifests</outputDirectory>, and commit that folder";
 
-    /** Whether this goal does nothing. */
+    /** Skips this goal. */
     @Parameter(property = "statefulstack.check.skip", defaultValue = "false")
     private boolean skipCheck;
 
@@ -40,19 +39,20 @@ public final class CheckMojo extends FolderMojoBase {
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = folderCommand("check");
+        // The deprecated name of --fix-hint: the project may depend on an older library than the plugin.
         command.addAll(List.of("--mend", isLostByClean() ? COMMITTED : mend()));
-        String said = run(library, command);
-        if (isLostByClean() && !said.startsWith("no stacks")) {
+        String summary = run(library, command);
+        if (isLostByClean() && !summary.strip().equals(Project.NO_STACKS)) {
             throw new MojoExecutionException("the goal check has nothing to compare with: outputDirectory is "
                     + outputDirectory()
-                    + "\n  why: mvn clean deletes that folder, and version control does not have it,"
+                    + "\n  why: mvn clean deletes that directory, and it is not in version control,"
                     + " so the goal fails on every other machine"
                     + "\n  fix: " + COMMITTED);
         }
-        info(said);
+        info(summary);
     }
 
-    /** The goal that writes, to be typed where this one was, with the configuration of this execution. */
+    /** Returns the generate command for the same working directory and execution. */
     private String mend() {
         MavenProject top = session().getTopLevelProject();
         StringBuilder command = new StringBuilder("mvn");
@@ -62,7 +62,7 @@ public final class CheckMojo extends FolderMojoBase {
             command.append(" -f ").append(quoted(pom.startsWith(here) ? here.relativize(pom) : pom));
         }
         if (!project().equals(top)) {
-            // With the modules that it needs: -f MODULE would look for them in the repository.
+            // -am also builds the modules that it depends on; -f MODULE would look for them in the repository.
             command.append(" -pl :").append(project().getArtifactId()).append(" -am");
         }
         for (String property : new TreeSet<>(session().getUserProperties().stringPropertyNames())) {
@@ -73,14 +73,14 @@ public final class CheckMojo extends FolderMojoBase {
             }
         }
         Plugin plugin = execution().getPlugin();
-        // Maven looks for a prefix in the project that it starts with.
+        // Maven resolves a plugin prefix in the top-level project.
         command.append(" compile ")
                 .append(top.getPlugin(plugin.getKey()) == null ? plugin.getId() : "statefulstack")
                 .append(':');
         String id = execution().getExecutionId();
         String same = id.equals(COMMAND_LINE) ? "" : "@" + id;
         return command + "generate" + same + "\n  before it, " + command + "plan" + same
-                + " says what Kubernetes will do with the change";
+                + " shows what Kubernetes will do with the change";
     }
 
     private static String quoted(Object text) {

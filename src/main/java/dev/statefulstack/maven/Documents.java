@@ -17,17 +17,17 @@ import java.util.regex.Pattern;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Where printed documents go. */
+/** Writes a goal's output to a file or to standard output. */
 final class Documents {
     private Documents() {}
 
     /**
-     * Writes them as they are.
+     * Writes the text unchanged.
      *
-     * @param file or null for standard output, where Maven writes as well unless it is told to be quiet
+     * @param file null for standard output, which Maven also writes to unless it runs with -q
      */
     static void write(String yaml, @Nullable File file, String mavenVersion) throws MojoExecutionException {
-        // As bytes: print() would turn what the locale's charset lacks into question marks.
+        // As bytes: print() would replace characters outside the locale's charset with question marks.
         byte[] documents = yaml.getBytes(StandardCharsets.UTF_8);
         try {
             if (file == null) {
@@ -40,19 +40,19 @@ final class Documents {
         }
     }
 
-    /** From Maven 4 on, System.out is Maven's log, which begins each line with a level. */
+    /** Since Maven 4, System.out is Maven's log, which prefixes each line with a level. */
     private static void print(byte[] documents, String mavenVersion) throws IOException {
         if (mavenVersion.startsWith("3.")) {
             PrintStream out = System.out;
             out.write(documents, 0, documents.length);
             out.flush();
         } else {
-            // Not closed: the descriptor is the whole JVM's.
+            // Not closed: the whole JVM shares the descriptor.
             new FileOutputStream(FileDescriptor.out).write(documents);
         }
     }
 
-    /** In one step, so that nobody reads half a file. */
+    /** Replaces the file atomically, so that no reader sees a partial file. */
     private static void replace(Path file, byte[] documents) throws IOException {
         Path folder = Objects.requireNonNull(file.getParent());
         Files.createDirectories(folder);
@@ -66,7 +66,7 @@ final class Documents {
         }
     }
 
-    /** Those of this file that a killed build left. */
+    /** Deletes the temporary copies of this file that a killed build left behind. */
     private static void removeDrafts(Path folder, String file) throws IOException {
         Pattern draft = Pattern.compile("\\." + Pattern.quote(file) + "\\.[0-9a-f-]{36}\\.tmp");
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {

@@ -23,10 +23,10 @@ import org.xml.sax.SAXException;
 final class Executions {
     private static final String FOLDER = "outputDirectory";
 
-    /** The parameters that say which stacks there are. */
+    /** The parameters that select the stacks. */
     private static final List<String> STACKS = List.of("providers", "scripts");
 
-    /** The goals that write a folder, or hold it against the stacks. */
+    /** The goals that write or check an output directory. */
     private static final List<String> GOALS = List.of("generate", "check");
 
     private final @Nullable Plugin plugin;
@@ -38,7 +38,7 @@ final class Executions {
     }
 
     /**
-     * Looks for another execution that writes other stacks to the folder of this one.
+     * Fails if another execution writes different stacks to the same directory.
      *
      * @throws MojoExecutionException if there is one: each would delete what the other has written
      */
@@ -53,11 +53,11 @@ final class Executions {
             boolean writes = other.getGoals().stream().anyMatch(GOALS::contains);
             if (writes && !other.equals(mine) && same(FOLDER, here, there) && !sameStacks(here, there)) {
                 throw new MojoExecutionException(
-                        "the executions '" + own + "' and '" + other.getId() + "' have the folder "
-                                + here.getOrDefault(FOLDER, "of the default") + " and different stacks: "
+                        "the executions '" + own + "' and '" + other.getId() + "' have the same outputDirectory "
+                                + here.getOrDefault(FOLDER, "(the default)") + " and different stacks: "
                                 + stacks(here) + ", and " + stacks(there)
                                 + "\n  why: each would delete what the other has written"
-                                + "\n  fix: give each an <outputDirectory> of its own, or name all providers in one execution");
+                                + "\n  fix: give each a separate <outputDirectory>, or list all providers in one execution");
             }
         }
     }
@@ -76,20 +76,20 @@ final class Executions {
     }
 
     private static String stacks(Map<String, String> parameters) {
-        StringBuilder said = new StringBuilder();
+        StringBuilder text = new StringBuilder();
         for (String name : STACKS) {
             String value = parameters.get(name);
             if (value != null) {
-                said.append(said.length() == 0 ? "" : ", ")
+                text.append(text.length() == 0 ? "" : ", ")
                         .append(name)
                         .append(' ')
                         .append(value);
             }
         }
-        return said.length() == 0 ? "all of the project's" : said.toString();
+        return text.length() == 0 ? "all stacks of the project" : text.toString();
     }
 
-    /** The parameters of a configuration, which Maven shows as XML, with the texts of their items. */
+    /** Parses a configuration, which Maven renders as XML, into parameter names and their text content. */
     private static Map<String, String> parameters(@Nullable Object configuration) throws MojoExecutionException {
         Map<String, String> parameters = new TreeMap<>();
         if (configuration == null) {

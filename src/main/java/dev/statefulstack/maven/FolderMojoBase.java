@@ -9,29 +9,28 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** A goal about the folder of manifests. */
+/** A goal that works on the output directory. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public abstract class FolderMojoBase extends StacksMojoBase {
-    /** The folder of the manifests. To keep them in version control, name a folder outside of target. */
+    /** The directory of the generated manifests. To keep them in version control, use a directory outside target. */
     @Parameter(
             property = "statefulstack.outputDirectory",
             defaultValue = "${project.build.directory}/generated-manifests")
     private File outputDirectory;
 
     /**
-     * How manifests are shared out to files: "stack" for kafka.yaml, one file for each stack; "resource" for
-     * kafka/kafka.statefulset.yaml, one for each object. Each environment has a folder of its own in both.
+     * How manifests are split into files: "stack" writes one file per stack (kafka.yaml), and "resource" one per object
+     * (kafka/kafka.statefulset.yaml). In both layouts, each environment has a subdirectory.
      */
     @Parameter(property = "statefulstack.layout", defaultValue = "stack")
     private String layout;
 
-    /** Whether each environment gets a kustomization.yaml, which lists its manifests. */
+    /** Adds a kustomization.yaml to each environment, which lists its manifests. */
     @Parameter(property = "statefulstack.kustomization", defaultValue = "false")
     private boolean kustomization;
 
     /**
-     * Patterns of manifests in the folder that are not made from stacks and belong there, such as base/** or
-     * kustomization.yaml.
+     * Glob patterns for hand-written manifests that belong in the output directory, such as base/** or kustomization.yaml.
      */
     @Parameter(property = "statefulstack.keep")
     private List<@Nullable String> keep;
@@ -47,7 +46,7 @@ public abstract class FolderMojoBase extends StacksMojoBase {
         return outputDirectory;
     }
 
-    /** Whether the folder is one for what a build makes, such as target. */
+    /** Returns whether the output directory is inside the build directory, such as target. */
     final boolean isLostByClean() {
         return outputDirectory
                 .toPath()
@@ -55,12 +54,12 @@ public abstract class FolderMojoBase extends StacksMojoBase {
                 .startsWith(Path.of(project().getBuild().getDirectory()));
     }
 
-    /** The command with the options that say where manifests are. */
+    /** Returns the command with the options for the output directory. */
     final List<String> folderCommand(String name) throws MojoFailureException, MojoExecutionException {
         if (project().getBasedir().toPath().startsWith(outputDirectory.toPath().normalize())) {
             throw new MojoExecutionException(
-                    "outputDirectory is " + outputDirectory + ", which holds the project itself"
-                            + "\n  why: every YAML file below it would count as a manifest, those of target and of .git too"
+                    "outputDirectory is " + outputDirectory + ", which contains the project itself"
+                            + "\n  why: every YAML file in it would count as a manifest, including those in target and .git"
                             + "\n  fix: <outputDirectory>${project.basedir}/manifests</outputDirectory>");
         }
         new Executions(project(), execution).refuseOneFolderForOtherStacks();

@@ -8,8 +8,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Writes the manifests of the project's stacks, and deletes those that it wrote for stacks that are gone. Files that are
- * equal are not touched. Where anything is wrong, nothing is written.
+ * Writes the manifests of the project's stacks, and deletes the files of removed stacks. Does not touch unchanged files.
+ * Writes nothing if there is an error.
  */
 @Mojo(
         name = "generate",
@@ -17,7 +17,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
         requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME,
         threadSafe = true)
 public final class GenerateMojo extends FolderMojoBase {
-    /** Whether this goal does nothing. */
+    /** Skips this goal. */
     @Parameter(property = "statefulstack.generate.skip", defaultValue = "false")
     private boolean skipGenerate;
 

@@ -5,17 +5,16 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Lists the images of the project's stacks as the manifests name them, one in each line. */
+/** Lists the container images in the project's manifests, one per line. */
 @Mojo(name = "images", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 public final class ImagesMojo extends TextMojoBase {
     /**
-     * For tools that copy: lists only the images that Environment.registry(...) takes from another registry, each behind the
-     * name that it has there.
+     * Prints SOURCE TARGET for each image that Environment.registry(...) redirects, as input for a tool that mirrors images.
      */
     @Parameter(property = "statefulstack.pairs", defaultValue = "false")
     private boolean pairs;
 
-    /** Maven creates it. */
+    /** Called by Maven. */
     public ImagesMojo() {
         super("images");
     }

@@ -9,20 +9,21 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a new project: a cluster for two environments, with its manifests. Needs no project, and overwrites nothing.
+ * Creates a Maven project with one stack for staging and production, and its manifests. Needs no existing project, and
+ * overwrites nothing.
  */
 @Mojo(name = "init", requiresProject = false, aggregator = true, threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public final class InitMojo extends LibraryMojoBase {
-    /** The folder of the new project, which need not be there yet. */
+    /** The project directory, which is created if necessary. */
     @Parameter(property = "statefulstack.folder", defaultValue = ".")
     private String folder;
 
-    /** What the cluster is, such as kafka or redis. Where there is no such system, the message names all. */
+    /** The system to deploy, such as kafka or redis. For an unknown name, the error lists all systems. */
     @Parameter(property = "statefulstack.system", defaultValue = "kafka")
     private String system;
 
-    /** The name of the cluster, which cannot change later. Default: the name of the system. */
+    /** The name of the stack, which cannot change after the first apply. Default: the system's name. */
     @Parameter(property = "statefulstack.name")
     private @Nullable String name;
 

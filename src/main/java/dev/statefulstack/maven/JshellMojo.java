@@ -10,8 +10,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Starts jshell with the project's class path, and with the names that scripts have already imported. Works without a
- * project too.
+ * Starts jshell with the project's class path and the default imports of scripts. Also works without a project.
  */
 @Mojo(
         name = "jshell",
@@ -39,7 +38,7 @@ public final class JshellMojo extends LibraryMojoBase {
         }
     }
 
-    /** A process of its own: it needs the terminal as it is, which Maven has put its own streams before. */
+    /** Starts a separate process: jshell needs the real terminal, and Maven has replaced the standard streams. */
     private static void start(String classPath, Path startup)
             throws IOException, InterruptedException, MojoExecutionException, MojoFailureException {
         Path tool = Path.of(System.getProperty("java.home"), "bin", "jshell");
@@ -47,12 +46,12 @@ public final class JshellMojo extends LibraryMojoBase {
             throw new MojoExecutionException(
                     "there is no jshell in " + System.getProperty("java.home") + "\n  fix: run Maven with a JDK");
         }
-        // "DEFAULT" brings jshell's own imports, which a startup file of one's own would replace.
+        // "DEFAULT" keeps jshell's standard imports, which a custom startup file would replace.
         List<String> command = List.of(
                 tool.toString(), "--class-path", classPath, "--startup", "DEFAULT", "--startup", startup.toString());
         int exitCode = new ProcessBuilder(command).inheritIO().start().waitFor();
         if (exitCode != 0) {
-            throw new MojoFailureException("jshell ended with " + exitCode);
+            throw new MojoFailureException("jshell exited with code " + exitCode);
         }
     }
 }

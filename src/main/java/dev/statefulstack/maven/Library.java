@@ -20,9 +20,9 @@ import org.apache.maven.plugin.MojoExecutionException;
 /**
  * The library that the project's own classes are compiled against.
  *
- * <p>A goal runs in Maven's class loader, which holds another copy of the library: its classes are other classes, and no
- * stack of the project would be one for it. So commands run in a class loader over the project's class path, which knows
- * nothing of Maven, and only types of the JDK go between the two.
+ * <p>A goal runs in Maven's class loader, which has a second copy of the library. The project's stacks are not instances of
+ * that copy's classes. So commands run in an isolated class loader over the project's class path, and only JDK types cross
+ * the boundary.
  */
 final class Library implements AutoCloseable {
     private static final String MAIN = "dev.statefulstack.Main";
@@ -33,10 +33,10 @@ final class Library implements AutoCloseable {
     private final String pluginVersion;
 
     /**
-     * What a command said.
+     * The result of a command.
      *
-     * @param remarks what is no failure
-     * @param failure empty where there is none
+     * @param remarks warnings and informational messages
+     * @param failure the error message; empty on success
      */
     record Outcome(int exitCode, String out, String remarks, String failure) {}
 
@@ -46,10 +46,10 @@ final class Library implements AutoCloseable {
     }
 
     /**
-     * The library on a class path.
+     * Loads the library from a class path.
      *
-     * @param classPath the project's
-     * @param own the plugin's, used where the project has none: for scripts, which may do without
+     * @param classPath the project's class path
+     * @param own the plugin's class path, used if the project does not depend on the library, which scripts do not require
      */
     static Library on(List<File> classPath, List<File> own, String pluginVersion) throws MojoExecutionException {
         Library projects = new Library(loader(classPath), pluginVersion);
@@ -74,7 +74,7 @@ final class Library implements AutoCloseable {
         return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
     }
 
-    /** The class path as the option {@code --class-path} takes it: jshell refuses one that names what is not there. */
+    /** Returns the value for {@code --class-path}, without missing entries, which jshell rejects. */
     String classPath() {
         List<String> files = new ArrayList<>();
         for (URL url : loader.getURLs()) {
@@ -98,13 +98,13 @@ final class Library implements AutoCloseable {
         }
     }
 
-    /** Runs a command to its end. */
+    /** Runs a command, and waits until it finishes. */
     Outcome run(List<String> command) throws MojoExecutionException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         return run(command, out, out);
     }
 
-    /** The same for a long command, whose output goes to a stream at once, and not into the outcome. */
+    /** Runs a long command, and streams its output instead of collecting it in the outcome. */
     Outcome run(List<String> command, OutputStream live) throws MojoExecutionException {
         return run(command, live, new ByteArrayOutputStream());
     }
@@ -126,7 +126,7 @@ final class Library implements AutoCloseable {
             failureStream.flush();
             String remarks = text(err);
             String failed = text(failure);
-            // A command that says in its output what is wrong has nothing to add; others say it with the rest.
+            // Some commands report a failure on standard output, others among their warnings.
             if (exitCode != 0 && failed.isEmpty() && out.size() == 0) {
                 failed = remarks;
                 remarks = "";
@@ -135,7 +135,7 @@ final class Library implements AutoCloseable {
                     exitCode, out.toString(StandardCharsets.UTF_8), remarks, exitCode == 0 ? "" : failed + versions());
         } catch (InvocationTargetException e) {
             throw new MojoExecutionException(
-                    "the library fails: " + e.getCause() + versions() + "\n  fix: run with -e and report what it shows",
+                    "the library failed: " + e.getCause() + versions() + "\n  fix: run with -e, and report the stack trace",
                     e.getCause());
         } catch (ReflectiveOperationException | LinkageError e) {
             throw new MojoExecutionException("the project's statefulstack cannot be run: " + e + versions(), e);
@@ -144,8 +144,8 @@ final class Library implements AutoCloseable {
         }
     }
 
-    private static String text(ByteArrayOutputStream said) {
-        return said.toString(StandardCharsets.UTF_8).stripTrailing();
+    private static String text(ByteArrayOutputStream bytes) {
+        return bytes.toString(StandardCharsets.UTF_8).stripTrailing();
     }
 
     private Method main() throws ReflectiveOperationException {
@@ -153,20 +153,20 @@ final class Library implements AutoCloseable {
                 .getMethod("run", PrintStream.class, PrintStream.class, PrintStream.class, String[].class);
     }
 
-    /** What to do about two versions; empty where they are the same. */
+    /** Returns advice if the library and the plugin have different versions; otherwise an empty string. */
     private String versions() {
         String version = version();
         if (version.equals(pluginVersion)) {
             return "";
         }
         return "\n  the project depends on statefulstack " + version + ", and the plugin is " + pluginVersion
-                + "\n  fix: give both the same version, for example by a property statefulstack.version";
+                + "\n  fix: give both the same version, for example with a property statefulstack.version";
     }
 
     private String version() {
         try (InputStream stream = loader.getResourceAsStream(COORDINATES)) {
             if (stream == null) {
-                // Classes in a folder, as in the build of the library itself.
+                // Classes in a directory, as in the build of the library itself.
                 return pluginVersion;
             }
             Properties coordinates = new Properties();

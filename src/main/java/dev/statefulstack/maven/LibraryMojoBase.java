@@ -17,19 +17,19 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
 
-/** A goal that runs a command of the library, and the one place that turns its exit code into what Maven knows. */
+/** A goal that runs a command of the library, and translates its exit code into Maven's exceptions. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public abstract class LibraryMojoBase extends AbstractMojo {
-    /** The command found something wrong, in the words of {@code Main}. */
+    /** The exit code of a command that found a problem. */
     private static final int WRONG = 1;
 
-    /** An option of a command, as it names it when it is given something unusable. */
+    /** Matches the option that an error message about invalid input names. */
     private static final Pattern OPTION = Pattern.compile("(?:option )?'?--([a-z]+(?:-[a-z]+)*)'?(?=:)");
 
-    /** A line that is not indented begins the next remark. */
+    /** A line that is not indented starts the next message. */
     private static final Pattern REMARK = Pattern.compile("\\R(?=\\S)");
 
-    /** How remarks begin that are only worth knowing. */
+    /** The prefix of informational messages. */
     private static final String INFO = "info ";
 
     @Parameter(defaultValue = "${project}", readonly = true)
@@ -47,20 +47,19 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     @Parameter(defaultValue = "${maven.version}", readonly = true)
     private String mavenVersion;
 
-    /** Whether findings that are only worth knowing are listed, and not only counted. */
+    /** Also lists info findings. By default, they are only counted. */
     @Parameter(property = "statefulstack.infos", defaultValue = "false")
     private boolean infos;
 
-    /** Whether all goals do nothing. */
+    /** Skips all goals. */
     @Parameter(property = "statefulstack.skip", defaultValue = "false")
     private boolean skip;
 
-    /** Whether the goal has nothing to do here. */
     boolean isSkipped() {
         return skip;
     }
 
-    /** The option that goes with {@link #infos}. */
+    /** Returns the command-line option for {@link #infos}. */
     final List<String> infos() {
         return infos ? List.of("--infos") : List.of();
     }
@@ -70,7 +69,6 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return false;
     }
 
-    /** What the goal does. */
     abstract void run(Library library) throws MojoExecutionException, MojoFailureException;
 
     @Override
@@ -87,9 +85,9 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     /**
      * Runs a command.
      *
-     * @return what it wrote to standard output; what it said besides is logged as a warning
-     * @throws MojoFailureException if it finds something wrong
-     * @throws MojoExecutionException if it cannot do its work
+     * @return its standard output; its other messages are logged
+     * @throws MojoFailureException if the command finds a problem
+     * @throws MojoExecutionException if the command cannot run
      */
     final String run(Library library, List<String> command) throws MojoExecutionException, MojoFailureException {
         Library.Outcome outcome = library.run(command);
@@ -101,11 +99,11 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     }
 
     /**
-     * Logs what a command said besides, or ends the goal as the command ended.
+     * Logs a command's warnings, and fails the goal if the command failed.
      *
-     * @param output the file that says what was found, or null for the log
-     * @throws MojoFailureException if it found something wrong
-     * @throws MojoExecutionException if it could not do its work
+     * @param output the file that contains the findings, or null if they are in the log
+     * @throws MojoFailureException if the command found a problem
+     * @throws MojoExecutionException if the command could not run
      */
     private void judge(Library.Outcome outcome, @Nullable File output)
             throws MojoExecutionException, MojoFailureException {
@@ -114,19 +112,19 @@ public abstract class LibraryMojoBase extends AbstractMojo {
             return;
         }
         String found = output == null ? "see the messages above" : "see " + output;
-        String said = outcome.failure().isEmpty() ? found : outcome.failure();
-        if (!results().isPrintable(said)) {
-            results().error(said);
-            said = "see the messages above";
+        String message = outcome.failure().isEmpty() ? found : outcome.failure();
+        if (!results().isPrintable(message)) {
+            results().error(message);
+            message = "see the messages above";
         }
         if (outcome.exitCode() == WRONG) {
-            throw new MojoFailureException(said);
+            throw new MojoFailureException(message);
         }
         throw new MojoExecutionException(
-                OPTION.matcher(said).replaceFirst(option -> "parameter " + parameter(option.group(1))));
+                OPTION.matcher(message).replaceFirst(option -> "parameter " + parameter(option.group(1))));
     }
 
-    /** The name in the POM of what is an option of the command: layout for layout, failOn for fail-on. */
+    /** Returns the POM parameter for a command-line option, such as failOn for fail-on. */
     String parameter(String option) {
         if (option.equals("environment") || option.equals("provider")) {
             return option + "s";
@@ -139,11 +137,11 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     }
 
     /**
-     * The items of a list.
+     * Validates the items of a list parameter.
      *
      * @param parameter its name in the POM
      * @param example what an item looks like
-     * @throws MojoExecutionException if one is empty, as of {@code <keep><x/></keep>}
+     * @throws MojoExecutionException if an item is empty, as in {@code <keep><x/></keep>}
      */
     static List<String> items(String parameter, List<@Nullable String> list, String example)
             throws MojoExecutionException {
@@ -158,7 +156,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return items;
     }
 
-    /** Each remark by itself, and what is only worth knowing not as a warning. */
+    /** Logs each message separately, at the level info or warning. */
     private void log(String remarks) throws MojoExecutionException {
         for (String remark : REMARK.split(remarks.replace("--infos", "-Dstatefulstack.infos"), -1)) {
             if (remark.startsWith(INFO)) {
@@ -169,8 +167,8 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         }
     }
 
-    final void info(String said) throws MojoExecutionException {
-        for (String line : said.lines().toList()) {
+    final void info(String text) throws MojoExecutionException {
+        for (String line : text.lines().toList()) {
             results().info(line);
         }
     }
@@ -179,7 +177,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return new Results(getLog(), mavenVersion);
     }
 
-    /** Logs what a command found, or writes it to a file, and then ends the goal as the command ended. */
+    /** Logs a command's output or writes it to a file, and then fails the goal if the command failed. */
     final void report(Library.Outcome outcome, @Nullable File output)
             throws MojoExecutionException, MojoFailureException {
         if (output == null) {
@@ -191,18 +189,18 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     }
 
     /**
-     * Logs what a command wrote; where it found something wrong, as an error, which mvn -q shows as well. It is one message,
-     * so that Maven writes nothing before commands that people copy.
+     * Logs a command's output; after a failure as an error, which mvn -q also shows. The output is one message, so that Maven
+     * adds no prefix to commands that users copy.
      */
     private void tell(Library.Outcome outcome) throws MojoExecutionException {
-        String said = outcome.out().isEmpty() ? "" : "\n" + outcome.out().stripTrailing();
-        if (said.isEmpty()) {
+        String text = outcome.out().isEmpty() ? "" : "\n" + outcome.out().stripTrailing();
+        if (text.isEmpty()) {
             return;
         }
         if (outcome.exitCode() == 0) {
-            results().info(said);
+            results().info(text);
         } else {
-            results().error(said);
+            results().error(text);
         }
     }
 
@@ -218,7 +216,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return mavenVersion;
     }
 
-    /** The project's classes and dependencies, those that only the compiler needs as well. */
+    /** Returns the project's classes and dependencies, including compile-only ones. */
     private List<File> classPath() throws MojoExecutionException {
         Set<File> files = new LinkedHashSet<>();
         // First, because its jars do not work with a part of another version that the project may have.
@@ -235,7 +233,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
                 files.add(new File(element));
             }
         } catch (DependencyResolutionRequiredException e) {
-            throw new MojoExecutionException("the project's class path is not known: " + e.getMessage(), e);
+            throw new MojoExecutionException("the project's class path cannot be resolved: " + e.getMessage(), e);
         }
         return List.copyOf(files);
     }

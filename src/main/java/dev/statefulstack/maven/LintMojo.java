@@ -12,8 +12,8 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for mistakes around StatefulSets and headless Services in anybody's YAML. Works without a project too, with
- * -Dstatefulstack.files=FOLDER.
+ * Checks any YAML for mistakes in StatefulSets, headless Services and related objects. Also works without a project, with
+ * -Dstatefulstack.files=DIRECTORY.
  */
 @Mojo(
         name = "lint",
@@ -23,37 +23,37 @@ import org.jspecify.annotations.Nullable;
         threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public final class LintMojo extends LibraryMojoBase {
-    /** Files, folders, or patterns such as k8s/**.yaml. Default: the folder of the manifests. */
+    /** Files, directories, or glob patterns such as k8s/**.yaml. Default: outputDirectory. */
     @Parameter(property = "statefulstack.files")
     private List<@Nullable String> files;
 
-    /** The folder of the manifests, which is looked at where no files are named. */
+    /** The directory of the generated manifests, which is checked if files is not set. */
     @Parameter(
             property = "statefulstack.outputDirectory",
             defaultValue = "${project.build.directory}/generated-manifests")
     private File outputDirectory;
 
-    /** From which severity on the goal fails: "error" or "warning". */
+    /** The lowest severity that fails the goal: "error" or "warning". */
     @Parameter(property = "statefulstack.lint.failOn", defaultValue = "warning")
     private String lintFailOn;
 
-    /** How findings are told: "text", "json", "sarif", or "gitlab" for its Code Quality report. */
+    /** The output format: "text", "json", "sarif", or "gitlab" (Code Quality report). */
     @Parameter(property = "statefulstack.lint.format", defaultValue = "text")
     private String lintFormat;
 
-    /** A file for what is told, instead of Maven's log. It is written whether the goal fails or not. */
+    /** Writes the findings to this file instead of Maven's log, even if the goal fails. */
     @Parameter(property = "statefulstack.output")
     private @Nullable File output;
 
-    /** Findings that are known and left out, one on each line. */
+    /** A file of known findings to suppress, one per line. */
     @Parameter(property = "statefulstack.lint.baseline", defaultValue = "${basedir}/.statefulstack-lint")
     private File baseline;
 
-    /** Whether the warnings and errors of today are written into that file. */
+    /** Writes the current warnings and errors to the baseline file. */
     @Parameter(property = "statefulstack.lint.writeBaseline", defaultValue = "false")
     private boolean writeBaseline;
 
-    /** Whether this goal does nothing. */
+    /** Skips this goal. */
     @Parameter(property = "statefulstack.lint.skip", defaultValue = "false")
     private boolean skipLint;
 

@@ -11,63 +11,63 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what Kubernetes will do when the manifests that the stacks give now are applied over those that are in the folder,
- * or were in it at a git revision. Writes nothing. Fails where the change would be rejected, ignored or risky.
+ * Shows what Kubernetes will do when the project's stacks are applied. Compares them with the output directory, a Git revision
+ * or the live cluster. Changes no manifests. Fails if the change would be rejected, ignored or risky.
  */
 @Mojo(name = "plan", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public final class PlanMojo extends StacksMojoBase {
-    /** The folder of the manifests, which holds what is applied today. */
+    /** The directory of the generated manifests, which contains the applied version. */
     @Parameter(
             property = "statefulstack.outputDirectory",
             defaultValue = "${project.build.directory}/generated-manifests")
     private File outputDirectory;
 
-    /** What is applied today where that is not in the folder: a folder of a git revision, such as HEAD:manifests. */
+    /** Compares with a directory at a Git revision, such as HEAD:manifests, instead of outputDirectory. */
     @Parameter(property = "statefulstack.from")
     private @Nullable String from;
 
-    /** Compares with the folder where this branch left another one, such as origin/main. */
+    /** Compares with outputDirectory at the merge base of this branch and a revision, such as origin/main. */
     @Parameter(property = "statefulstack.against")
     private @Nullable String against;
 
-    /** Compares with what runs in the cluster: your kubectl reads it, and asks the API server whether it takes the change. */
+    /** Compares with the live cluster, and validates the change with a server-side dry run. Uses your kubectl. */
     @Parameter(property = "statefulstack.live", defaultValue = "false")
     private boolean live;
 
-    /** That of kubectl, for the cluster that is compared with. Default: the current one. */
+    /** The kubectl context of the live cluster. Default: the current one. */
     @Parameter(property = "statefulstack.context")
     private @Nullable String context;
 
-    /** Who applies the manifests: kubectl, argocd or flux. Argo CD and Flux would undo some steps. */
+    /** The tool that applies the manifests: kubectl, argocd or flux. Argo CD and Flux would revert some manual steps. */
     @Parameter(property = "statefulstack.appliedBy", defaultValue = "kubectl")
     private String appliedBy;
 
-    /** Whether that tool deletes what is no longer in the manifests. */
+    /** Assumes that Argo CD or Flux deletes objects that were removed from the manifests. */
     @Parameter(property = "statefulstack.prune", defaultValue = "false")
     private boolean prune;
 
-    /** What is written: text, json or markdown, which is a comment for the pull request. */
+    /** The output format: text, json, or markdown (a pull request comment). */
     @Parameter(property = "statefulstack.plan.format", defaultValue = "text")
     private String format;
 
-    /** How manifests are shared out to files; see the goal generate. */
+    /** How manifests are split into files; see the goal generate. */
     @Parameter(property = "statefulstack.layout", defaultValue = "stack")
     private String layout;
 
-    /** The names of the environments to look at. Default: all. */
+    /** The environments to compare. Default: all. */
     @Parameter(property = "statefulstack.environments")
     private List<@Nullable String> environments;
 
-    /** Which effects fail the goal: see "plan --help" of the command line. Default: rejected,at-risk,ignored. */
+    /** The effects that fail the goal; "statefulstack plan --help" lists them. Default: rejected,at-risk,ignored. */
     @Parameter(property = "statefulstack.failOn")
     private @Nullable String failOn;
 
-    /** A file for what is told, instead of Maven's log. It is written whether the goal fails or not. */
+    /** Writes the plan to this file instead of Maven's log, even if the goal fails. */
     @Parameter(property = "statefulstack.output")
     private @Nullable File output;
 
-    /** The version of Kubernetes that the manifests are applied to. */
+    /** The Kubernetes version that the manifests are applied to. */
     @Parameter(property = "statefulstack.kubernetesVersion", defaultValue = KubernetesVersion.DEFAULT)
     private String kubernetesVersion;
 

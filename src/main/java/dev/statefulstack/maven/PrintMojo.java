@@ -4,12 +4,12 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Prints the manifests of the project's stacks and nothing else. Say <code>mvn -q</code>, or name a file: Maven itself
- * writes to standard output, its errors even with -q.
+ * Prints the manifests of the project's stacks. Use <code>mvn -q</code>, or set an output file: Maven also writes to standard
+ * output, and prints its errors there even with -q.
  */
 @Mojo(name = "print", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 public final class PrintMojo extends TextMojoBase {
-    /** Maven creates it. */
+    /** Called by Maven. */
     public PrintMojo() {
         super("print");
     }

@@ -4,12 +4,12 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Lists what must exist before the manifests of the project's stacks are applied for the first time: Secrets with their
- * keys, storage classes, settings of nodes. Asks no cluster.
+ * Lists the prerequisites of the first apply: Secrets and their keys, StorageClasses, and node settings. Does not contact a
+ * cluster.
  */
 @Mojo(name = "requirements", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 public final class RequirementsMojo extends TextMojoBase {
-    /** Maven creates it. */
+    /** Called by Maven. */
     public RequirementsMojo() {
         super("requirements");
     }

@@ -6,11 +6,11 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.logging.Log;
 
 /**
- * What goals tell in Maven's log, with all its letters. The log has the locale's character set and prints a question mark
- * for each letter that it lacks; a text with such letters follows its level as bytes.
+ * Writes to Maven's log without losing characters. The log uses the locale's charset, and prints a question mark for any
+ * other character. So text with such characters is written as UTF-8 bytes, after an empty log line with its level.
  */
 final class Results {
-    /** Java 19 and later, then those before; without a terminal it is the default. */
+    /** The property of Java 19 and later, then the older one; without a terminal, the default charset. */
     private static final Charset OF_LOG = Charset.forName(System.getProperty(
             "stdout.encoding",
             System.getProperty("sun.stdout.encoding", Charset.defaultCharset().name())));
@@ -23,7 +23,7 @@ final class Results {
         this.mavenVersion = mavenVersion;
     }
 
-    /** Whether Maven itself can print the text, as it does with the message of a goal that fails. */
+    /** Returns whether Maven can print the text, for example as the message of a failed goal. */
     boolean isPrintable(String text) {
         return OF_LOG.newEncoder().canEncode(text);
     }

@@ -10,8 +10,8 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates a jshell script, which may use the project's classes, and prints the manifests of the stacks that it emits.
- * Works without a project too. Say <code>mvn -q</code>, or name a file for the manifests.
+ * Runs a jshell script, which may use the project's classes, and prints the manifests of the stacks that it emits. Also works
+ * without a project. Use <code>mvn -q</code>, or set an output file.
  */
 @Mojo(
         name = "run",
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
         threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public final class RunMojo extends LibraryMojoBase {
-    /** The script. A relative path begins at the project, or where Maven was started. */
+    /** The script. A relative path is resolved against the project directory, then against the working directory. */
     @Parameter(property = "statefulstack.script", required = true)
     private String script;
 
-    /** A file for the manifests instead of standard output. */
+    /** Writes the manifests to this file instead of standard output. */
     @Parameter(property = "statefulstack.output")
     private @Nullable File output;
 

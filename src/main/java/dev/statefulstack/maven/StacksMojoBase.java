@@ -12,27 +12,27 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** A goal about the stacks of a project. */
+/** A goal that works on the stacks of a project. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public abstract class StacksMojoBase extends LibraryMojoBase {
     /**
-     * The classes that say which stacks there are. Where none is named, all public classes of the project that implement
+     * The StackProvider classes that define the stacks. Default: all public classes of the project that implement
      * StackProvider.
      */
     @Parameter(property = "statefulstack.providers")
     private List<@Nullable String> providers;
 
-    /** A jshell script, or a folder of them. Scripts in a folder of it belong to the environment of that name. */
+    /** A jshell script, or a directory of scripts. Each subdirectory is an environment of the same name. */
     @Parameter(property = "statefulstack.scripts", defaultValue = "${project.basedir}/src/main/statefulstack")
     private File scripts;
 
-    /** Nothing can be compiled in a project without code of its own, which only holds others together. */
+    /** Also skips aggregator projects, which have no code. */
     @Override
     boolean isSkipped() {
         return super.isSkipped() || project().getPackaging().equals("pom");
     }
 
-    /** The command with the options that say where stacks come from. */
+    /** Returns the command with the options that select the sources of stacks. */
     final List<String> command(String name) throws MojoFailureException, MojoExecutionException {
         refuseUncompiled();
         List<String> command = new ArrayList<>(List.of(name));
@@ -43,8 +43,8 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
             command.addAll(List.of("--provider", provider));
         }
         if (!scripts.exists() && !scripts.equals(new File(project().getBasedir(), "src/main/statefulstack"))) {
-            throw new MojoExecutionException("there is no " + scripts + "\n  fix: correct <scripts>, or"
-                    + " -Dstatefulstack.scripts, which name a script or a folder of them");
+            throw new MojoExecutionException("there is no " + scripts + "\n  fix: set <scripts> or"
+                    + " -Dstatefulstack.scripts to a script or a directory of scripts");
         }
         command.addAll(List.of("--scripts", scripts.getPath()));
         command.addAll(infos());
@@ -61,7 +61,7 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
         }
         for (String root : project().getCompileSourceRoots()) {
             if (holds(Path.of(root), ".java")) {
-                throw new MojoFailureException("the project is not compiled, so its stacks are not known"
+                throw new MojoFailureException("the project is not compiled, so its stacks cannot be loaded"
                         + "\n  fix: run compile before the goal, as in mvn compile statefulstack:generate");
             }
         }
@@ -73,7 +73,7 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
         }
         try (Stream<Path> files = Files.walk(folder)) {
             return files.anyMatch(file -> file.toString().endsWith(ending)
-                    // No class need come of it.
+                    // package-info.java may compile to no class file.
                     && !file.endsWith("package-info" + ending));
         } catch (IOException e) {
             throw new MojoExecutionException(folder + " cannot be read: " + e, e);

@@ -7,20 +7,20 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** A goal that prints a text about the environments of a project. */
+/** A goal that prints text for the selected environments of a project. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public abstract class TextMojoBase extends StacksMojoBase {
     private final String name;
 
-    /** The names of the environments to look at. Default: all. */
+    /** The environments to include. Default: all. */
     @Parameter(property = "statefulstack.environments")
     private List<@Nullable String> environments;
 
-    /** A file for the text instead of standard output. */
+    /** Writes the output to this file instead of standard output. */
     @Parameter(property = "statefulstack.output")
     private @Nullable File output;
 
-    /** For the command with this name. */
+    /** @param name the command that the goal runs */
     TextMojoBase(String name) {
         this.name = name;
     }

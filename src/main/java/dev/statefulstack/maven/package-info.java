@@ -1,6 +1,6 @@
 /**
- * Maven's goals. They know Maven and the JDK and nothing else of ours: each runs one command of the library that the
- * project itself uses.
+ * The Maven goals. They depend only on Maven and the JDK: each runs one command in the copy of the library that the project
+ * uses.
  */
 @NullMarked
 package dev.statefulstack.maven;

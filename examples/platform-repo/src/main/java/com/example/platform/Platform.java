@@ -7,7 +7,7 @@ import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;
 import java.util.List;
 
-/** What runs where. What all environments share stands once; each environment says what is different. */
+/** Defines the shared settings of each stack once, and overrides them per environment. */
 public final class Platform implements StackProvider {
     private static final KafkaStack EVENTS =
             StatefulStack.kafka("events").image("apache/kafka:4.4.0").label("team", "platform");

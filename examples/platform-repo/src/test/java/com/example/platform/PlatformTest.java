@@ -3,7 +3,7 @@ package com.example.platform;
 import org.approvaltests.Approvals;
 import org.junit.jupiter.api.Test;
 
-/** Pins what is applied: a change of a stack, or of the library, shows as a difference of the approved files. */
+/** Golden tests: a change to a stack or to the library shows up as a diff of the approved files. */
 class PlatformTest {
     @Test
     void staging() {
