@@ -23,12 +23,12 @@ def manifests = { String file, String source ->
     text.substring(text.indexOf('\n') + 1)
 }
 
-// A project without code of its own, and one without stacks: nothing is said and nothing is written.
+// An aggregator project, and a project without stacks: no output and no files.
 assert log =~ /(?m)^\[INFO\] empty 1 \.+ SUCCESS/
 assert !new File(basedir, 'empty/manifests').exists()
 assert !new File(basedir, 'empty/target/generated-manifests').exists()
 
-// Stacks of two namespaces and of a script, two layouts, what a removed stack left behind, what the user wrote by hand.
+// Stacks in two namespaces and in a script, two layouts, the file of a removed stack, and a hand-written file.
 assert log =~ /(?m)^\[INFO\] good 1 \.+ SUCCESS/
 assert files('good/manifests') == ['.statefulstack', 'by-hand.yaml', 'eu/west/kafka.yaml', 'eu/west/west.yaml',
         'kafka.production.yaml', 'kafka.test.yaml']
@@ -49,7 +49,7 @@ assert new File(basedir, 'good/target/run.yaml').text ==
 assert new File(basedir, 'good/target/requirements.txt').text.contains('[ ] a default StorageClass')
 assert !log.readLines().contains('printed by a provider')
 
-// Each failure in the words that a user reads.
+// The message of each failure.
 failed('check', 'stale', new File(basedir, 'stale/manifests').path)
 said('changed  changed.yaml  (- in the folder, + from the stacks)',
         '  line 1', '  + ' + heading('it.Stacks'), '  line 2', '  + kind: ConfigMap')
@@ -73,11 +73,11 @@ assert log.contains('  fix: <outputDirectory>${project.basedir}/manifests</outpu
 failed('check', 'layout', 'Invalid value for parameter layout: ')
 assert !log.contains('Usage: ')
 failed('check', 'keep', 'the parameter keep has an empty item')
-assert log.contains("the executions 'more' and 'manifests' have the folder ")
+assert log.contains("the executions 'more' and 'manifests' have the same outputDirectory ")
 assert log.contains(' and different stacks: providers it.More, and providers it.Stacks')
 
 failed('check', 'older', "Unmatched argument at index 0: 'check'")
-said('  fix: give both the same version, for example by a property statefulstack.version')
+said('  fix: give both the same version, for example with a property statefulstack.version')
 
 assert !log.contains('\tat ')
 assert log.contains('User property: statefulstack.environments')

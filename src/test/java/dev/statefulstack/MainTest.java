@@ -39,10 +39,10 @@ class MainTest {
         assertThat(out().replaceAll(" +", " "))
                 .contains(
                         "Usage: statefulstack",
-                        "lint Looks for mistakes",
-                        "run Evaluates a jshell script",
-                        "import Prints the script",
-                        "plan Says what Kubernetes will do",
+                        "lint Checks any YAML",
+                        "run Runs a jshell script",
+                        "import Converts existing StatefulSets",
+                        "plan Shows what Kubernetes will do",
                         "completion Generate bash/zsh completion script");
         assertThat(err()).isEmpty();
     }

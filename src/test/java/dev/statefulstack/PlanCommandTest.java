@@ -341,7 +341,7 @@ public class PlanCommandTest {
         Files.writeString(folder.resolve("manifests/kafka.yaml"), "kind: Service\n");
 
         assertThat(planStacks()).isEqualTo(2);
-        assertThat(err()).contains("holds no list of the files that were written there, .statefulstack");
+        assertThat(err()).contains("has no list of generated files, .statefulstack");
     }
 
     @Test
@@ -463,7 +463,7 @@ public class PlanCommandTest {
         assertThat(row("claim-size", "--kubernetes-version", "1.12")).isEqualTo(2);
         assertThat(row("claim-size", "--kubernetes-version", "new")).isEqualTo(2);
         assertThat(err())
-                .contains("--fail-on: 'never' is unknown here; say rejected, at-risk, ignored")
-                .contains("--kubernetes-version: '1.12' is unknown here; say 1.27 or later");
+                .contains("--fail-on: 'never' is not valid here; use rejected, at-risk, ignored")
+                .contains("--kubernetes-version: '1.12' is not valid here; use 1.27 or later");
     }
 }

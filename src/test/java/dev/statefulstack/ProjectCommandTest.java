@@ -57,6 +57,25 @@ public class ProjectCommandTest {
                 .contains("kind: ConfigMap", "namespace: production");
     }
 
+    @Test
+    void checkPrintsTheFixHintUnderBothOptionNames(@TempDir Path folder) {
+        for (String option : List.of("--fix-hint", "--mend")) {
+            ByteArrayOutputStream output = new ByteArrayOutputStream();
+            PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
+
+            int exitCode = Main.run(
+                    stream,
+                    stream,
+                    "check",
+                    "--provider=" + WithObjects.class.getName(),
+                    "--output=" + folder,
+                    option + "=make manifests");
+
+            assertThat(exitCode).as(option).isEqualTo(1);
+            assertThat(output.toString(StandardCharsets.UTF_8)).contains("fix: make manifests");
+        }
+    }
+
     /** Ends the JVM as if all were well. */
     public static final class Ending implements StackProvider {
         @Override
@@ -102,6 +121,6 @@ public class ProjectCommandTest {
         Processes.Result result = Processes.run(Path.of("."), Map.of(), command);
 
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.err()).contains("the JVM was ended before the command was", "calls System.exit");
+        assertThat(result.err()).contains("the JVM exited before the command finished", "calls System.exit");
     }
 }

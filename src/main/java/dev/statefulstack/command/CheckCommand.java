@@ -3,6 +3,7 @@ package dev.statefulstack.command;
 import dev.statefulstack.project.Project;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

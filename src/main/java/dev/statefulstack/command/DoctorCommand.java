@@ -1,11 +1,11 @@
 package dev.statefulstack.command;
 
-import dev.statefulstack.secrets.CertificateExpiry;
 import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Program;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.doctor.Doctor;
 import dev.statefulstack.doctor.Log;
@@ -13,6 +13,7 @@ import dev.statefulstack.doctor.Question;
 import dev.statefulstack.files.FileNames;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.redact.Redactor;
+import dev.statefulstack.secrets.CertificateExpiry;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;

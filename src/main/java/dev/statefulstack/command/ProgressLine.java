@@ -1,5 +1,6 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.files.Utf8Stream;
 import dev.statefulstack.project.Progress;
 import java.io.Console;

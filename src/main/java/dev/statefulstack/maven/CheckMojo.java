@@ -42,7 +42,7 @@ public final class CheckMojo extends FolderMojoBase {
         // The deprecated name of --fix-hint: the project may depend on an older library than the plugin.
         command.addAll(List.of("--mend", isLostByClean() ? COMMITTED : mend()));
         String summary = run(library, command);
-        if (isLostByClean() && !summary.strip().equals(Project.NO_STACKS)) {
+        if (isLostByClean() && !summary.startsWith("no stacks")) {
             throw new MojoExecutionException("the goal check has nothing to compare with: outputDirectory is "
                     + outputDirectory()
                     + "\n  why: mvn clean deletes that directory, and it is not in version control,"

@@ -87,7 +87,7 @@ class ImportTest {
                         folder.toString()))
                 .isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("name the folder of one: " + folder + "/eu or " + folder + "/us");
+                .contains("pass the directory of one: " + folder + "/eu or " + folder + "/us");
         assertThat(Main.run(
                         new PrintStream(out, false, StandardCharsets.UTF_8),
                         new PrintStream(err, false, StandardCharsets.UTF_8),

@@ -137,7 +137,7 @@ class RepositoryTest {
                         "--live",
                         folder + "/new"))
                 .isEqualTo(2);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("name the folder of the one", "new/us");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("pass the directory of the one", "new/us");
     }
 
     @Test

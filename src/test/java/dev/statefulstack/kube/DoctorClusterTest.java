@@ -228,6 +228,6 @@ class DoctorClusterTest {
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.err())
                 .isEqualTo(
-                        "doctor: there is no StatefulSet in the namespace doctor-nowhere; name another one with -n\n");
+                        "doctor: there is no StatefulSet in the namespace doctor-nowhere; select another namespace with -n\n");
     }
 }

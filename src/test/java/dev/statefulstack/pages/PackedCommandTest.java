@@ -128,7 +128,7 @@ class PackedCommandTest {
 
         assertThat(result.err())
                 .isEqualTo("statefulstack: JAVA_HOME is " + folder.resolve("nowhere")
-                        + ", and there is no bin/java in it. Set it to the folder of Java 17 or newer, or unset it.\n");
+                        + ", which has no bin/java. Set it to the directory of Java 17 or newer, or unset it.\n");
         assertThat(result.exitCode()).isEqualTo(2);
     }
 
@@ -156,6 +156,6 @@ class PackedCommandTest {
                 2,
                 "",
                 "statefulstack: " + home.resolve("bin/java") + " is Java " + version
-                        + ", but Java 17 or newer is needed. Install it, or set JAVA_HOME to its folder.\n");
+                        + ", but Java 17 or newer is needed. Install it, or set JAVA_HOME to its directory.\n");
     }
 }

@@ -109,7 +109,7 @@ class NewProjectTest {
         assertThat(init("--name", name, temporary.toString())).isEqualTo(2);
 
         assertThat(err())
-                .startsWith("--name: Kubernetes refuses '" + name + "'")
+                .startsWith("--name: Kubernetes rejects '" + name + "'")
                 .doesNotContain("\tat ");
         assertThat(files()).isEmpty();
     }
