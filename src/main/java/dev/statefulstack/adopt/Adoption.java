@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** Writes the script whose stacks come closest to manifests that run already. */
+/** Converts existing manifests to the script whose stacks match them most closely. */
 public final class Adoption {
     private Adoption() {}
 
     /**
-     * A script for {@code run}; empty where the manifests have no StatefulSet.
+     * Returns a script for {@code run}, or an empty string if the manifests have no StatefulSet.
      *
-     * @param unread what could not be read, each with its place: the script lacks it, and says so
-     * @param systems with a stack
+     * @param unread the input that could not be read, with locations; the script lists it in a comment
+     * @param systems the importers of the systems that have a stack
      */
     public static String script(List<Document> manifests, List<String> unread, List<ImportBase<?>> systems) {
         List<Document> readable = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class Adoption {
         return script(readable, unclear, missing, systems);
     }
 
-    /** @param unclear what of a set's own fields nobody can read, by its document */
+    /** @param unclear the invalid fields of each StatefulSet, by document */
     private static String script(
             List<Document> manifests,
             Map<Document, List<String>> unclear,
@@ -51,11 +51,11 @@ public final class Adoption {
         for (Workload set : Workload.statefulSetsIn(manifests)) {
             Member member = Member.of(set, systems);
             if (member.isGenerated() && member.label("component").equals("metrics")) {
-                // An option of the stack that it belongs to.
+                // The stack's monitoring option generates this StatefulSet.
                 continue;
             }
             ImportBase<?> system = member.system();
-            // The sets of one cluster share a release; without its label, each is a cluster.
+            // The StatefulSets of one cluster share a release label. Without it, each is a separate cluster.
             String cluster = system == null || member.label("instance").isEmpty()
                     ? String.valueOf(clusters.size())
                     : set.namespace() + " " + member.label("instance") + " " + system.name();
@@ -72,8 +72,8 @@ public final class Adoption {
                 sets.forEach(member -> script.add(JavaText.comment(
                         "// ",
                         "StatefulSet " + member.set().name()
-                                + " has 0 replicas, and a stack has one member at least: keep"
-                                + " its YAML, or give it a number and run import again")));
+                                + " has 0 replicas, but a stack needs at least one: keep"
+                                + " its YAML, or set spec.replicas and run import again")));
                 continue;
             }
             StringBuilder stack = new StringBuilder();
@@ -104,7 +104,7 @@ public final class Adoption {
     private static String missing(List<String> unread) {
         StringBuilder out = new StringBuilder();
         if (!unread.isEmpty()) {
-            out.append("// This script is not complete. Correct what could not be read, and run import again:\n");
+            out.append("// This script is incomplete. Fix these input errors, and run import again:\n");
             unread.forEach(each -> out.append(JavaText.comment("// - ", each)));
             out.append('\n');
         }

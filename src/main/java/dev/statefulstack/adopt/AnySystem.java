@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A server that only its manifests describe, in the words of {@code StatefulStack.of(name)}. */
+/** Imports a StatefulSet of an unknown system as a custom stack, {@code StatefulStack.of(name)}. */
 final class AnySystem {
-    /** Fields of containers that are said here or elsewhere, or that stacks have their own of. */
+    /** Container fields that are converted, or that stacks set themselves. */
     private static final String KNOWN = "name|image|imagePullPolicy|command|args|ports|env|resources|volumeMounts"
             + "|lifecycle|.*Probe|securityContext|terminationMessage.*";
 
-    /** Seconds of a stack that says nothing about them. */
+    /** A stack's defaults, in seconds. */
     private static final int GRACE = 30;
 
     private static final int MIN_READY = 10;
@@ -27,7 +27,7 @@ final class AnySystem {
     private final Calls calls;
     private final MemberTexts texts;
 
-    /** Names by numbers, and numbers by themselves. */
+    /** Port names, by port number and by name. */
     private final Map<String, String> ports = new TreeMap<>();
 
     private AnySystem(Member member, Calls calls, MemberTexts texts) {
@@ -73,7 +73,7 @@ final class AnySystem {
             }
         }
         if (forClients.isEmpty()) {
-            // Clients use the headless Service, or one that is not here.
+            // Clients use the headless Service, or one that is not in the input.
             forClients.addAll(ofMembers);
         }
         for (MapNode port : Nodes.maps(container, "ports")) {
@@ -87,7 +87,7 @@ final class AnySystem {
         }
     }
 
-    private void port(String name, int port, MapNode said, Set<String> forClients, Set<String> ofMembers) {
+    private void port(String name, int port, MapNode declared, Set<String> forClients, Set<String> ofMembers) {
         String number = String.valueOf(port);
         String legal = Names.isPortName(name) ? name : "port-" + number;
         ports.putIfAbsent(number, legal);
@@ -98,19 +98,19 @@ final class AnySystem {
         } else if (name.contains("metrics") && !member.isGenerated()) {
             role = "METRICS";
         } else if (member.isGenerated() && !ofMembers.contains(name) && !ofMembers.contains(number)) {
-            // Members reach each other's ports without a Service, too. Only a stack says that nobody does.
+            // Peers can use a port that no Service lists. Only in generated manifests does that mean a probe port.
             role = "PROBE";
         }
         Calls.Code who = new Calls.Code("Port.Role." + role);
-        if (Nodes.text(said, "protocol").equals("UDP")) {
+        if (Nodes.text(declared, "protocol").equals("UDP")) {
             calls.add("port", legal, port, who, new Calls.Code("Port.Protocol.UDP"));
         } else if (role.equals("CLIENT")) {
             calls.add("port", legal, port);
         } else {
             calls.add("port", legal, port, who);
         }
-        if (said.get("hostPort") != null) {
-            calls.lacks("the port " + number + " of the node");
+        if (declared.get("hostPort") != null) {
+            calls.lacks("the hostPort of port " + number);
         }
     }
 
@@ -127,7 +127,7 @@ final class AnySystem {
             calls.add(
                     "command",
                     command.subList(0, program).stream().map(texts::renamed).toArray());
-            // Only arguments are computed, and Kubernetes puts them behind the command.
+            // Only args can be computed, and Kubernetes appends them to the command.
             command.subList(program, command.size()).forEach(texts::argument);
         }
         Nodes.items(container, "args").forEach(argument -> texts.argument(Nodes.text(argument)));
@@ -136,7 +136,7 @@ final class AnySystem {
         if (user.matches("[1-9][0-9]{0,9}")) {
             calls.add("user", new Calls.Code(user));
         } else if (!member.podText("securityContext", "runAsNonRoot").equals("true")) {
-            calls.note("the user root: call .user(id) with another one, unless the image has a number for it");
+            calls.note("running as root: call .user(id) with a non-root UID, unless the image sets a numeric one");
         }
         if (member.text("securityContext", "readOnlyRootFilesystem").equals("true")) {
             calls.add("readOnlyRoot");
@@ -167,7 +167,7 @@ final class AnySystem {
                 .toArray();
     }
 
-    // ---- life
+    // ---- lifecycle
 
     private void life() {
         probe("startup", "startupProbe", 0);
@@ -175,7 +175,7 @@ final class AnySystem {
         probe("liveness", "livenessProbe", 0);
         int delay = Nodes.integer(container, 0, "livenessProbe", "initialDelaySeconds");
         if (delay > 0 && container.get("startupProbe") == null) {
-            // A stack has no delays: the same check waits for the start instead, for as long at least.
+            // Stacks have no initial delay. A startup probe with the same check waits at least as long.
             probe("startup", "livenessProbe", delay);
         }
         command("beforeStop", "lifecycle", "preStop", "exec", "command");
@@ -212,7 +212,7 @@ final class AnySystem {
             }
         }
         if (action.isEmpty() || Nodes.integer(probe, 1, "timeoutSeconds") > 5) {
-            calls.lacks(field + (action.isEmpty() ? "" : ".timeoutSeconds, which is 5"));
+            calls.lacks(field + (action.isEmpty() ? "" : ".timeoutSeconds (the stack uses 5)"));
         }
         if (!action.isEmpty()) {
             int period = Math.max(1, Nodes.integer(probe, 10, "periodSeconds"));

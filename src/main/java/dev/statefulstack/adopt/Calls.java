@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
-/** The calls that describe one stack, and what they could not say. */
+/** The Java calls that define one stack, with notes on what could not be converted. */
 public final class Calls {
     private static final String INDENT = " ".repeat(8);
 
-    /** Longer texts become blocks where a call does not fit into a line. */
+    /** If a call does not fit on one line, longer strings become text blocks. */
     private static final int SHORT = 80;
 
-    /** An argument that is code, and not a text. */
+    /** An argument that is Java code, not a string literal. */
     public record Code(String text) {}
 
     private final List<String> lines = new ArrayList<>();
@@ -21,13 +21,13 @@ public final class Calls {
 
     private final SecretArguments secrets;
 
-    /** @param factory the method of {@code StatefulStack} that begins the stack */
+    /** @param factory the factory method of {@code StatefulStack} */
     public Calls(String factory, String name) {
         secrets = new SecretArguments(name, this);
         lines.add("emit(StatefulStack" + call(factory, name));
     }
 
-    /** Adds a call in a line of its own. Arguments are texts, numbers and {@link Code}. */
+    /** Adds a call on a new line. Arguments are strings, numbers and {@link Code}. */
     public void add(String method, Object... arguments) {
         secrets.add(method, arguments);
     }
@@ -37,14 +37,14 @@ public final class Calls {
         lines.add(INDENT + call(method, arguments));
     }
 
-    /** Adds a call with a text, unless it is empty. */
+    /** Adds a call with a string, unless the string is empty. */
     public void addText(String method, String text) {
         if (!text.isEmpty()) {
             add(method, text);
         }
     }
 
-    /** Adds a short call to the line before. */
+    /** Appends a short call to the previous line. */
     public void join(String method, Object... arguments) {
         lines.add(lines.remove(lines.size() - 1) + call(method, arguments));
     }
@@ -72,12 +72,12 @@ public final class Calls {
         return call.toString();
     }
 
-    /** Says what is not in the stack, and what to do about it. */
+    /** Adds a note on something that was not converted, and what to do about it. */
     public void note(String text) {
         notes.add(text);
     }
 
-    /** Says of a part of the pods that no option has it. */
+    /** Adds a note on a part of the pod spec that no option covers. */
     public void lacks(String part) {
         note(part + ": if you need it, add it with .edit(StatefulSet.class, ...)");
     }
@@ -85,7 +85,7 @@ public final class Calls {
     @Override
     public String toString() {
         StringBuilder out = new StringBuilder(String.join("\n", lines)).append(");\n");
-        out.append(notes.isEmpty() ? "" : "// Not in the stack:\n");
+        out.append(notes.isEmpty() ? "" : "// Not converted:\n");
         notes.forEach(note -> out.append(JavaText.comment("// - ", note)));
         return out.toString();
     }

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What all stacks have words for: how many members, how large, and where they run. */
+/** Imports the options that all stacks have: replicas, resources and scheduling. */
 public final class CommonOptions {
-    /** Fields of pods that are said elsewhere, or that stacks have their own of. */
+    /** Pod fields that are converted elsewhere, or that stacks set themselves. */
     private static final String OWN = "initContainers|volumes|securityContext|terminationGracePeriodSeconds|dnsPolicy"
             + "|restartPolicy|serviceAccount|automountServiceAccountToken|enableServiceLinks|schedulerName";
 
@@ -24,7 +24,7 @@ public final class CommonOptions {
     private final Member member;
     private final Calls calls;
 
-    /** Whether the stack takes a release of Bitnami's charts over. */
+    /** Whether the stack takes over a Bitnami release. */
     private final boolean ofChart;
 
     public CommonOptions(Member member, Calls calls) {
@@ -34,12 +34,12 @@ public final class CommonOptions {
     }
 
     public void size(int replicas) {
-        // A text is no number, and Adoption says so.
+        // Adoption reports a string in this field.
         if (!(Nodes.find(member.set().document().root(), "spec", "replicas") instanceof ScalarNode number)
                 || number.kind() != ScalarNode.Kind.STRING) {
             calls.add("replicas", replicas);
         }
-        // The brokers of a stack begin at 100 by themselves.
+        // A stack's broker ordinals start at 100 by default.
         if (member.set().firstOrdinal() > 0 && !member.set().name().endsWith("-broker")) {
             calls.add("firstOrdinal", member.set().firstOrdinal());
         }
@@ -57,8 +57,8 @@ public final class CommonOptions {
             calls.add("cpu", cpu.isEmpty() ? limit : cpu, limit);
         }
         if (ofChart && !limit.isEmpty()) {
-            // The charts have one where nobody asked for it.
-            calls.note("the CPU limit " + limit + ", which pauses the server: call .cpu(request, limit) to keep it");
+            // The charts set a limit by default.
+            calls.note("the CPU limit " + limit + ", which throttles the server: call .cpu(request, limit) to keep it");
         }
         long heap = member.memory().isEmpty() ? heap() : 0;
         if (!member.memory().isEmpty()) {
@@ -66,13 +66,13 @@ public final class CommonOptions {
         }
         if (heap > 0) {
             calls.add("memory", heap % 512 == 0 ? heap / 512 + "Gi" : 2 * heap + "Mi");
-            calls.note("members without a memory limit: it is twice the Java heap now, and .memory(size) changes it");
+            calls.note("no memory limit: the stack uses twice the Java heap; change it with .memory(size)");
         } else if (member.text("resources", "limits", "memory").isEmpty()) {
-            calls.note("members without a memory limit: call .memory(size) with the most that one needs");
+            calls.note("no memory limit: call .memory(size) with a pod's peak usage");
         }
     }
 
-    /** The most that Java may take for objects, in MiB; 0 where nothing says it. */
+    /** Returns the maximum Java heap in MiB, or 0 if no environment variable sets it. */
     private long heap() {
         long largest = 0;
         for (MapNode variable : Nodes.maps(member.container(), "env")) {
@@ -98,18 +98,18 @@ public final class CommonOptions {
         marks("annotation", annotations(input));
         marks("podAnnotation", Nodes.strings(member.set().template(), "metadata", "annotations"));
         if (!ofChart && input.beside(member.set(), "NetworkPolicy").isEmpty()) {
-            calls.note("a cluster without NetworkPolicy: the stack has one; .withoutNetworkPolicy() leaves it out");
+            calls.note("no NetworkPolicy: the stack adds one; disable it with .withoutNetworkPolicy()");
         }
         boolean same = isNamedByStack(member.label("name"));
         if (!ofChart && !(same && member.isGenerated())) {
             String volume = Nodes.text(member.claim(), "metadata", "name");
-            calls.note("the selector and the names of the set that runs: see first what would happen with"
+            calls.note("the selector and names of the running StatefulSet: before you apply, preview the effect with"
                     + " statefulstack plan OLD NEW"
-                    + (volume.matches("|data") ? "" : ". Volumes are called data-... then, not " + volume + "-..."));
+                    + (volume.matches("|data") ? "" : ". The new PVCs are named data-..., not " + volume + "-..."));
         }
     }
 
-    /** A stack opts its scripts out of Flux's substitution by itself. A user's own opt-out is on the Services too. */
+    /** A stack opts its scripts out of Flux's substitution automatically. A user's opt-out is also on the Services. */
     private Map<String, String> annotations(Input input) {
         Map<String, String> annotations =
                 new TreeMap<>(Nodes.strings(member.set().document().root(), "metadata", "annotations"));
@@ -149,12 +149,12 @@ public final class CommonOptions {
                     if (Nodes.holds(spread, "DoNotSchedule") && Nodes.holds(spread, "topology.kubernetes.io/zone")) {
                         calls.add("requireZoneSpread");
                     } else if (Nodes.holds(spread, "DoNotSchedule")) {
-                        calls.lacks("the spread over " + Nodes.text(spread, "topologyKey") + " as a must");
+                        calls.lacks("the DoNotSchedule topology spread constraint on " + Nodes.text(spread, "topologyKey"));
                     }
                 }
             }
             default -> {
-                // Stacks prefer different nodes, too.
+                // Stacks already have a preferred pod anti-affinity.
                 boolean preferred = field.equals("affinity")
                         && isNothing(Nodes.find(value, "nodeAffinity"))
                         && !Nodes.holds(value, "requiredDuring");
@@ -184,12 +184,12 @@ public final class CommonOptions {
     private void serviceAccount(String name) {
         if (ofChart) {
             String call = Calls.call("serviceAccount", name);
-            calls.note("the ServiceAccount " + name + ": call " + call + " if pods need its rights");
+            calls.note("the ServiceAccount " + name + ": call " + call + " if the pods need its permissions");
             return;
         }
         calls.add("serviceAccount", name);
         if (!member.podText("automountServiceAccountToken").equals("false")) {
-            calls.lacks("the token of the ServiceAccount, for servers that call the API of Kubernetes");
+            calls.lacks("the ServiceAccount token, for servers that call the Kubernetes API");
         }
     }
 

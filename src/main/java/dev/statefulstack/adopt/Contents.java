@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a server reads and writes: variables, files and directories. Values of Secrets are never looked at. */
+/** Imports a container's environment variables, files and directories. Never reads the values of Secrets. */
 final class Contents {
     private final Member member;
     private final Calls calls;
@@ -33,7 +33,7 @@ final class Contents {
         if (variable.get("valueFrom") == null) {
             texts.env(name, Nodes.text(variable, "value"));
         } else if (field.equals("metadata.namespace")) {
-            // Without a namespace, a stack is in this one.
+            // A stack without a namespace is assumed to be in "default".
             calls.add(
                     "env",
                     name,
@@ -45,12 +45,12 @@ final class Contents {
         } else if (Nodes.find(variable, "valueFrom", "configMapKeyRef") instanceof MapNode key) {
             calls.add("envFromConfigMap", name, Nodes.text(key, "name"), Nodes.text(key, "key"));
         } else if (self.isEmpty()) {
-            calls.lacks("the variable " + name);
+            calls.lacks("the environment variable " + name);
         } else if (!name.equals(Env.OWN_NAME)) {
             calls.add("env", name, new Calls.Code("Env.Self." + self));
         }
         if (Nodes.holds(variable, "optional")) {
-            calls.note("that the variable " + name + " may be absent: its key has to exist now");
+            calls.note("optional: true on the environment variable " + name + ": its key must now exist");
         }
     }
 
@@ -62,7 +62,7 @@ final class Contents {
             if (name.equals(Nodes.text(member.claim(), "metadata", "name"))) {
                 calls.add("data", path.replaceFirst("(?<=.)/+$", ""));
                 if (mount.get("subPath") != null) {
-                    calls.lacks("the folder " + Nodes.text(mount, "subPath") + " of the volume " + name);
+                    calls.lacks("the subPath " + Nodes.text(mount, "subPath") + " of the volume " + name);
                 }
             } else if (volume == null || (!files(volume, mount, input) && volume.get("emptyDir") == null)) {
                 calls.lacks("the volume " + name + " at " + path);
@@ -70,18 +70,18 @@ final class Contents {
                 String size = Nodes.text(volume, "emptyDir", "sizeLimit");
                 calls.add("scratch", size.isEmpty() ? new Object[] {path} : new Object[] {path, size});
                 if (size.isEmpty()) {
-                    calls.note("scratch directories without a limit: it is 1Gi, and .scratch(path, size) changes it");
+                    calls.note("emptyDir without sizeLimit: the stack uses 1Gi; change it with .scratch(path, size)");
                 }
             }
         }
     }
 
-    /** The pods of a stack have copies of keys of Secrets in a volume in memory, by the same names. */
+    /** A stack's pods copy Secret keys to an in-memory volume, under the same names. */
     private boolean isCopy(MapNode volume) {
         return member.isGenerated() && Nodes.text(volume, "emptyDir", "medium").equals("Memory");
     }
 
-    /** Whether the volume holds files that are known; they are files of the stack then. */
+    /** Imports the volume's ConfigMap and Secret files, and returns whether it has any. */
     private boolean files(MapNode volume, MapNode mount, Input input) {
         List<MapNode> sources = new ArrayList<>(List.of(volume));
         for (MapNode each : isCopy(volume) ? member.set().volumes() : List.of(volume)) {
@@ -94,7 +94,7 @@ final class Contents {
                     String name = Nodes.text(object, "name") + Nodes.text(object, "secretName");
                     found |= files(kind, name, Nodes.maps(object, "items"), volume, mount, input);
                     if (Nodes.integer(object, 0, "defaultMode") % 2 == 1) {
-                        calls.note("the right to execute files of " + name + ": start them with sh");
+                        calls.note("the execute permission on the files of " + name + ": run them with sh");
                     }
                 }
             }
@@ -120,7 +120,7 @@ final class Contents {
         keys.forEach((file, key) -> {
             String path = Nodes.text(mount, "mountPath") + (part.isEmpty() ? "/" + file : "");
             if (secret) {
-                // A single file is mounted as it is where no volume in memory has a copy.
+                // A single file is mounted directly, unless an in-memory volume has a copy.
                 boolean isMounted = !items.isEmpty() && !part.isEmpty() && !isCopy(volume);
                 calls.add(
                         "secretFile",

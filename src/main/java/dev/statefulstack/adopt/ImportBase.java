@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@code import} finds the options of a system's stack in manifests that run already. Each system with a stack has its
- * own, in its package.
+ * Derives the options of a system's stack from existing manifests, for {@code import}. Each system with a stack has a
+ * subclass in its package.
  *
  * @param <S> the stack
  */
@@ -38,11 +38,11 @@ public abstract class ImportBase<S extends StackBase<S>> {
     /**
      * Describes the stack.
      *
-     * @param servers that it is of
-     * @param stack makes one with a name
-     * @param takesOver makes it go on with a release of Bitnami's chart; null where it cannot
-     * @param ofChart variables that the templates of Bitnami's chart set, besides those that all its charts do
-     * @param words options that stand for a variable or a flag
+     * @param servers the system
+     * @param stack creates a stack from a name
+     * @param takesOver makes the stack take over a Bitnami release; null if it cannot
+     * @param ofChart a pattern of the variables that this Bitnami chart sets, besides those common to all Bitnami charts
+     * @param words the variables and flags that map to options
      */
     protected ImportBase(
             SystemSpec servers,
@@ -57,20 +57,19 @@ public abstract class ImportBase<S extends StackBase<S>> {
         this.words = List.of(words);
     }
 
-    /** Describes a stack that begins with new volumes. */
+    /** Describes a stack that cannot take over a Bitnami release. */
     protected ImportBase(SystemSpec servers, Function<String, S> stack, Word... words) {
         this(servers, stack, null, "", words);
     }
 
-    /** Whether the stack has a place for the servers of a release. */
     boolean canTakeOver() {
         return takesOver != null;
     }
 
     /**
-     * A variable or flag that an option of the stack stands for.
+     * Maps an environment variable or flag to an option of the stack.
      *
-     * @param ofChart the value that needs no call with Bitnami's chart: the stack of a release has it too, or knows better
+     * @param ofChart the Bitnami chart's default, which needs no call: the stack has the same default, or a better one
      */
     public record Word(String name, String ofChart, Option option) {
         /** The option with the variable's value. */
@@ -92,7 +91,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
                             calls.add(option, Names.isDecimal(value, 9) ? Integer.valueOf(value) : value));
         }
 
-        /** The option {@code heap}, for a size alone or among options of the JVM. */
+        /** The option {@code heap}, from a plain size or from {@code -Xmx} in JVM options. */
         public static Word heap(String name) {
             return new Word(name, "", (member, calls, value) -> {
                 Matcher heap = HEAP.matcher(value);
@@ -107,76 +106,75 @@ public abstract class ImportBase<S extends StackBase<S>> {
             return new Word(name, "", (member, calls, value) -> calls.add("env", official, value));
         }
 
-        /** With the value that needs no call with Bitnami's chart. */
+        /** Sets the Bitnami chart's default, which needs no call. */
         public Word inChart(String value) {
             return new Word(name, value, option);
         }
     }
 
-    /** Adds the call, and says what it cannot say. */
+    /** Adds the call, and notes what it cannot convert. */
     @FunctionalInterface
     public interface Option {
         void say(Member member, Calls calls, String value);
     }
 
-    // ---- what systems say
-
-    /** The labels by which charts call the system. */
+    // ---- overridden by systems
+    /** The system's values of {@code app.kubernetes.io/name} in charts. */
     protected List<String> labels() {
         return List.of(servers.name());
     }
 
-    /** The script's calls for all sets of a cluster. */
+    /** Returns the calls for all StatefulSets of a cluster. */
     protected Calls calls(List<Member> sets, Input input) {
         return new KnownCluster<>(this, sets).calls(input);
     }
 
-    /** Whether all its stacks start the server by the same command. Then another one shows that {@code of} described it. */
+    /** Whether the system's stacks always use the same command. If so, a different command indicates a custom stack. */
     protected boolean hasOneCommand() {
         return false;
     }
 
-    /** Whether the stack can stand for a set with one of its images. */
+    /** Whether the stack can replace this StatefulSet, which runs one of the system's images. */
     protected boolean fits(Member member) {
         return true;
     }
 
-    /** The version of the stack's image that goes on with the data of a release. */
+    /** The version of the official image that can reuse the release's data. */
     protected String version(Member release) {
         return release.version();
     }
 
-    /** Whether the set is the cluster's first one, whatever it is called. */
+    /** Whether this is the cluster's main StatefulSet, regardless of its name. */
     protected boolean isFirst(Member member) {
         return false;
     }
 
-    /** The stack with those sets beside the first one that change what its members say. */
+    /** Adds to the stack the other StatefulSets that affect the main one's settings. */
     protected S beside(S first, KnownCluster<S> cluster) {
         return first;
     }
 
-    /** Adds calls for a set beside the first one. */
+    /** Adds calls for a StatefulSet other than the main one. */
     protected void part(KnownCluster<S> cluster, Member part, Calls calls) {
-        calls.note("the set " + part.set().name() + ": the stack has none like it, so keep its YAML");
+        calls.note("the StatefulSet " + part.set().name() + ": the stack has no equivalent, so keep its YAML");
     }
 
-    /** Whether options say of which type the Services are. */
+    /** Whether the importer converts Service types to options. */
     protected boolean saysTypes() {
         return false;
     }
 
-    /** Whether the stack has a container of its own for this one. */
+    /** Whether the stack generates a replacement for this container. */
     protected boolean hasOwn(String container) {
         return false;
     }
 
-    /** The line of the system's own configuration that a variable stands for; null for none. */
+    /** The configuration key that an environment variable maps to, or null. */
     protected @Nullable String line(String variable, boolean ofRelease) {
         return null;
     }
 
-    /** Whether the stack computes the line. */
+    /** Whether the stack computes this configuration key. */
     protected boolean isComputed(String line) {
         return false;
     }
@@ -186,7 +184,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
         return "";
     }
 
-    /** Lines of the system's own configuration that a release has in another object. */
+    /** The settings that a release stores in another object, such as a ConfigMap. */
     protected Map<String, String> linesOfRelease(Member member, Member usual, Input input, Calls calls) {
         return Collections.emptyMap();
     }
@@ -196,13 +194,13 @@ public abstract class ImportBase<S extends StackBase<S>> {
         return false;
     }
 
-    /** Adds what neither variables nor flags say, such as certificates. */
+    /** Adds calls for what is not in variables or flags, such as certificates. */
     protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {}
 
-    /** Says what to do about settings that the stack has its own of. */
+    /** Adds notes on settings that the stack manages. */
     protected void others(Set<String> settings, Calls calls) {}
 
-    // ---- what import asks
+    // ---- called by import
 
     String name() {
         return servers.name();
@@ -230,7 +228,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
         return ofChart.matcher(variable).matches();
     }
 
-    /** The stack where nobody says anything. A release's own name changes no setting, and may be missing here. */
+    /** Returns the stack with default options. The release name affects no setting, so a placeholder is enough. */
     S empty(String name, boolean ofRelease) {
         S empty = stack.apply(name);
         return ofRelease && takesOver != null
@@ -238,12 +236,12 @@ public abstract class ImportBase<S extends StackBase<S>> {
                 : empty;
     }
 
-    /** Whether the stack has no place for the image, whatever else is said. */
+    /** Whether the stack rejects the image, regardless of other options. */
     boolean refuses(String image) {
         return errors(stack.apply("a").image(image)) > errors(stack.apply("a"));
     }
 
-    /** Whether the stack refuses the variable with every value, since it says the same itself. */
+    /** Whether the stack manages the variable, and so rejects every value for it. */
     boolean hasOwnOf(Member member, String variable, String value) {
         S empty = stack.apply("a");
         S same = member.isBitnami() ? empty : empty.image(member.text("image"));
@@ -257,7 +255,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
                 .count();
     }
 
-    /** What the stack makes where only its size is said. For a release it has defaults of its own. */
+    /** Returns what the stack generates when only its size is set. A takeover has different defaults. */
     Member usual(KnownCluster<S> cluster) {
         Member main = cluster.main();
         S usual = beside(empty(cluster.name(), main.isBitnami()).image(cluster.image()), cluster);
@@ -269,7 +267,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
         try {
             return made(usual.replicas(main.replicas()));
         } catch (InvalidStackException unusable) {
-            // What is wrong with it the user learns from the printed stack.
+            // The user sees these errors when running the printed script.
             return made(empty(cluster.name(), main.isBitnami()));
         }
     }

@@ -20,12 +20,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** All manifests that were given, and what of them is in no stack yet. */
+/** The input manifests, and which of them no stack replaces yet. */
 public final class Input {
     private final Set<Document> rest;
     private final BesideStack besides;
 
-    // A folder may have thousands of sets, and each asks for its own.
+    // Indexes, because a folder may have thousands of StatefulSets.
     private final Map<String, List<Document>> byKind = new HashMap<>();
     private final Map<String, Document> byName = new HashMap<>();
     private final Map<String, List<Document>> byRelease = new HashMap<>();
@@ -52,41 +52,41 @@ public final class Input {
         }
     }
 
-    /** The objects of a kind in the namespace of the set. */
+    /** The objects of a kind in the StatefulSet's namespace. */
     public List<Document> beside(Workload set, String kind) {
         return byKind.getOrDefault(set.namespace() + " " + kind, List.of());
     }
 
-    /** What the headless Services are called, and will be. */
+    /** The old and new names of the headless Services. */
     ServiceNames names() {
         return names;
     }
 
-    /** The Services that lead to its pods. */
+    /** The Services that select its pods. */
     public List<ServiceDocument> servicesOf(Workload set) {
         return services.getOrDefault(set.document(), List.of());
     }
 
-    /** The object of that name in the namespace of the set; null where it was not given. */
+    /** The object of that name in the StatefulSet's namespace, or null if it is not in the input. */
     public @Nullable Document beside(Workload set, String kind, String name) {
         return byName.get(set.namespace() + " " + kind + " " + name);
     }
 
-    /** Says that a stack has the object now. */
+    /** Marks the object as replaced by a stack. */
     public void replace(@Nullable Document document) {
         if (document != null) {
             rest.remove(document);
         }
     }
 
-    /** Whether the release has something for the operator of Prometheus. */
+    /** Whether the release has objects for the Prometheus Operator. */
     boolean isMonitored(Workload set, String release) {
         return !release.isEmpty()
                 && byRelease.getOrDefault(set.namespace() + " " + release, List.of()).stream()
                         .anyMatch(Inventory::isForPrometheus);
     }
 
-    /** What the stack of a release makes itself, and what only the old pods needed. */
+    /** Marks the release's objects as replaced if the stack generates them, or only the old pods needed them. */
     public void replaceRelease(Workload set, String release) {
         for (Document each : byRelease.getOrDefault(set.namespace() + " " + release, List.of())) {
             if (rest.contains(each) && (each.isGenerated() || !besides.keeps(each))) {
@@ -95,21 +95,21 @@ public final class Input {
         }
     }
 
-    /** A comment about what is in no stack. */
+    /** Returns a comment that lists the objects that no stack replaces. */
     String rest() {
         Map<String, TreeSet<String>> kept = new TreeMap<>();
         for (Document each : rest) {
-            // Stacks have their own of these, and each namespace has this ConfigMap.
+            // Stacks generate these kinds, and every namespace has this ConfigMap.
             if (!each.kind().matches("StatefulSet|NetworkPolicy|PodDisruptionBudget")
                     && !each.name().equals("kube-root-ca.crt")) {
                 kept.computeIfAbsent(each.kind(), kind -> new TreeSet<>()).add(each.name());
             }
         }
-        StringBuilder out = new StringBuilder(kept.isEmpty() ? "" : "\n// In no stack, so keep their YAML:\n");
+        StringBuilder out = new StringBuilder(kept.isEmpty() ? "" : "\n// Not part of any stack, so keep their YAML:\n");
         kept.forEach((kind, all) -> out.append(JavaText.comment("// - ", kind + " " + String.join(", ", all))));
         TreeSet<String> outdated = new TreeSet<>();
         rest.forEach(each -> outdated(each, each.root(), outdated));
-        out.append(outdated.isEmpty() ? "" : "// Change names of pods in these:\n");
+        out.append(outdated.isEmpty() ? "" : "// Update the pod DNS names in these objects:\n");
         outdated.forEach(text -> out.append(JavaText.comment("// - ", text)));
         return out.toString();
     }

@@ -2,7 +2,7 @@ package dev.statefulstack.adopt;
 
 import dev.statefulstack.check.Printable;
 
-/** Texts of manifests as parts of Java code. Whatever they hold, they stay inside of their literal or comment. */
+/** Quotes strings from manifests as Java literals and comments. No content can escape its literal or comment. */
 final class JavaText {
     static final int WIDTH = 120;
 
@@ -12,10 +12,10 @@ final class JavaText {
         return '"' + escaped(text).replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
-    /** A text block behind the indentation. A single long line is cut behind blanks and commas. */
+    /** Returns an indented text block. A single long line is wrapped after spaces and commas. */
     static String block(String text, String indent) {
         if (text.chars().anyMatch(c -> c > ' ' && Character.isWhitespace(c))) {
-            // The compiler would take them away from the ends of lines.
+            // The compiler would strip these from line ends.
             return literal(text);
         }
         String body = escaped(text).replace(" \n", "\\s\n");
@@ -33,7 +33,7 @@ final class JavaText {
         return out.append(indent).append("\"\"\"").toString();
     }
 
-    /** @param first how the comment begins, such as {@code // - } */
+    /** @param first the comment's prefix, such as {@code // - } */
     static String comment(String first, String text) {
         StringBuilder out = new StringBuilder(first);
         int length = first.length();
@@ -49,8 +49,8 @@ final class JavaText {
     }
 
     /**
-     * Line feeds stay. All backslashes are doubled, in comments too: the compiler would take the escape of a line feed there
-     * for the end of the comment.
+     * Keeps line feeds. Doubles all backslashes, also in comments, where the compiler would read a Unicode escape of a line
+     * feed as the end of the comment.
      */
     private static String escaped(String text) {
         return Printable.text(text.replace("\\", "\\\\").replace("\t", "\\t").replace("\r", "\\r"));

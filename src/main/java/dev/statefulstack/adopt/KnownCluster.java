@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of a system that has a stack of its own, in the official image or in that of Bitnami's charts. */
+/** A cluster of a system with a built-in stack, running the official image or Bitnami's. */
 public final class KnownCluster<S extends StackBase<S>> {
     private final ImportBase<S> system;
     private final List<Member> sets;
@@ -25,7 +25,7 @@ public final class KnownCluster<S extends StackBase<S>> {
         name = main.set().name().replaceFirst(inParts ? "-(controller|broker|master|data)$" : "$", "");
     }
 
-    /** The set with this last part of its name; null where there is none, or it has no members. */
+    /** The StatefulSet with this name suffix, or null if there is none or it has 0 replicas. */
     public @Nullable Member set(String part) {
         for (Member member : sets) {
             if (member.set().name().endsWith("-" + part) && member.replicas() > 0) {
@@ -35,7 +35,7 @@ public final class KnownCluster<S extends StackBase<S>> {
         return null;
     }
 
-    /** The set that the stack's own options are about. */
+    /** The StatefulSet that the stack's top-level options configure. */
     public Member main() {
         return main;
     }
@@ -44,10 +44,10 @@ public final class KnownCluster<S extends StackBase<S>> {
         return name;
     }
 
-    /** Whether the system's stack made the sets, if any did. */
+    /** Whether the system's stack supports the cluster. Generated StatefulSets must come from that stack. */
     boolean fits() {
         if (main.isBitnami() ? !system.canTakeOver() : system.refuses(main.text("image"))) {
-            // The second for a version that is older than the stack, for instance.
+            // A stack rejects, for example, a version that is too old.
             return false;
         }
         return !main.isGenerated()
@@ -76,16 +76,16 @@ public final class KnownCluster<S extends StackBase<S>> {
             String type = service.text("type");
             if (!service.document().isGenerated() && !type.matches("|ClusterIP") && !system.saysTypes()) {
                 calls.note("the type " + type + " of the Service " + service.name()
-                        + ": set it with .edit(Service.class, ...), or clients outside lose the cluster");
+                        + ": set it with .edit(Service.class, ...), or external clients lose access");
             }
         }
-        // A cluster gives each object an id.
+        // Objects read from a Kubernetes cluster have a uid; those from helm template do not.
         boolean fresh = input.beside(main.set(), "Secret").stream()
                 .anyMatch(secret -> Nodes.find(secret.root(), "metadata", "uid") == null);
         if (main.isBitnami() && fresh) {
             calls.note(
-                    "the Secrets of the release, which stay in the cluster. Do not apply those that helm template prints:"
-                            + " it makes new passwords and ids each time");
+                    "the release's Secrets, which stay in the Kubernetes cluster. Do not apply those that helm template prints:"
+                            + " it generates new passwords and IDs each time");
         }
         if (input.isMonitored(main.set(), main.label("instance"))) {
             calls.note(
@@ -96,14 +96,14 @@ public final class KnownCluster<S extends StackBase<S>> {
         return calls;
     }
 
-    /** For a release, the official image with the version that runs now. */
+    /** For a Bitnami release, returns the official image of the running version. */
     String image() {
         if (!main.isBitnami()) {
             return main.text("image");
         }
         ImageReference official =
                 Objects.requireNonNull(ImportBase.made(system.empty(name, true)).image());
-        // With what stands around the version: v3.6.4, 4.3.2-management.
+        // Keeps the tag's prefix and suffix: v3.6.4, 4.3.2-management.
         return official.repository() + ":"
                 + String.valueOf(official.tag()).replace(String.valueOf(official.version()), system.version(main));
     }

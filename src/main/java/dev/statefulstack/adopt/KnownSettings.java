@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a known system that differ from what its stack, or Bitnami's chart, has where nobody says anything. */
+/** Imports the settings of a known system that differ from the defaults of its stack or Bitnami chart. */
 final class KnownSettings {
     private final ImportBase<?> system;
     private final Member member;
@@ -21,13 +21,13 @@ final class KnownSettings {
     private final MemberTexts texts;
     private final Contents contents;
 
-    /** Of the system's own configuration file. */
+    /** The settings in the system's configuration file. */
     private final Map<String, String> lines = new TreeMap<>();
 
-    /** What the stack has another value of, and no option. */
+    /** The settings that the stack manages, with a different value and no option. */
     private final Set<String> others = new TreeSet<>();
 
-    /** @param usual what the stack makes by itself */
+    /** @param usual what the stack generates by default */
     KnownSettings(ImportBase<?> system, Member member, Member usual, Input input, Calls calls) {
         this.system = system;
         this.member = member;
@@ -44,7 +44,7 @@ final class KnownSettings {
         if (ofChart) {
             lines.putAll(system.linesOfRelease(member, usual, input, calls));
         }
-        // A variable may hold those before it.
+        // Keeps the order, because a variable may refer to earlier ones.
         for (MapNode variable : Nodes.maps(member.container(), "env")) {
             String name = Nodes.text(variable, "name");
             if (variable.get("valueFrom") instanceof MapNode source) {
@@ -81,11 +81,11 @@ final class KnownSettings {
             String files = Nodes.text(volume, "configMap", "name");
             if (ofChart && !files.matches("|.*-(scripts|configuration)")) {
                 calls.note(
-                        "the settings in the ConfigMap " + files + ": say those that you need by options of the stack");
+                        "the settings in the ConfigMap " + files + ": set those that you need with the stack's options");
             }
         }
         if (!ofChart && !others.isEmpty()) {
-            calls.note(String.join(", ", others) + ": the stack has its own. Compare with statefulstack plan OLD NEW");
+            calls.note(String.join(", ", others) + ": managed by the stack. Compare with statefulstack plan OLD NEW");
             system.others(others, calls);
         }
     }
@@ -109,7 +109,7 @@ final class KnownSettings {
         }
     }
 
-    /** Texts of variables and flags by their names. */
+    /** The literal values of variables and flags, by name. */
     private static Map<String, String> values(Member member) {
         Map<String, String> values = new LinkedHashMap<>();
         for (MapNode variable : Nodes.maps(member.container(), "env")) {

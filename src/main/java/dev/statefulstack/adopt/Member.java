@@ -9,7 +9,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A StatefulSet with the container that runs the server, and the claim that keeps its data. */
+/** A StatefulSet with its server container and its data volumeClaimTemplate. */
 public final class Member extends ServerBase {
     private static final MapNode NOTHING = new MapNode(List.of());
 
@@ -23,9 +23,9 @@ public final class Member extends ServerBase {
     }
 
     /**
-     * The server is what keeps data, or the first container.
+     * The server is the container that mounts a PVC, or else the first container.
      *
-     * @param systems that it may be of
+     * @param systems the candidate systems
      */
     static Member of(Workload set, List<ImportBase<?>> systems) {
         for (MapNode container : set.containers()) {
@@ -39,7 +39,7 @@ public final class Member extends ServerBase {
                 set, set.containers().isEmpty() ? NOTHING : set.containers().get(0), NOTHING, systems);
     }
 
-    /** Empty where nothing keeps data. */
+    /** The data volumeClaimTemplate; empty if there is none. */
     public MapNode claim() {
         return claim;
     }
@@ -58,14 +58,14 @@ public final class Member extends ServerBase {
         return ImageReference.parse(text("image"));
     }
 
-    /** What the image's tag shows, or else the label that charts have. */
+    /** The version from the image tag, or else from the label {@code app.kubernetes.io/version}. */
     public String version() {
         ImageReference image = image();
         Version shown = image == null ? null : image.version();
         return shown == null ? label("version") : shown.toString();
     }
 
-    /** Whether the server runs in an image of Bitnami, also from a registry of one's own: its directories show it. */
+    /** Whether the server runs a Bitnami image. Mount paths identify one from a private registry too. */
     public boolean isBitnami() {
         ImageReference image = image();
         return (image != null && image.isBitnami())
@@ -73,12 +73,12 @@ public final class Member extends ServerBase {
                         .anyMatch(mount -> Nodes.text(mount, "mountPath").matches("(/opt)?/bitnami/.*"));
     }
 
-    /** The system whose stack can take the set over; null where there is none. */
+    /** The system whose stack can replace the StatefulSet, or null. */
     @Nullable
     ImportBase<?> system() {
         ImageReference image = image();
         boolean readsFiles = set().volumes().stream().anyMatch(volume -> volume.get("configMap") != null);
-        // Files say more than a stack's options.
+        // A stack's options cannot express arbitrary configuration files.
         boolean official = image != null && image.version() != null && (!readsFiles || isGenerated());
         for (ImportBase<?> system : systems) {
             if (isBitnami() ? system.labels().contains(label("name")) : official && system.runs(set())) {
@@ -88,7 +88,7 @@ public final class Member extends ServerBase {
         return null;
     }
 
-    /** Whether a stack made it. */
+    /** Whether a stack generated it. */
     public boolean isGenerated() {
         return set().document().isGenerated();
     }

@@ -7,22 +7,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text that names members one after the other, in the words of {@code Peers}.
+ * A string that lists members, converted to a {@code Peers} call.
  *
- * @param before what stands before it
- * @param peers the code
- * @param after what stands behind it
+ * @param before the text before the list
+ * @param peers the Java code
+ * @param after the text after the list
  */
 record MemberList(String before, String peers, String after) {
-    // In texts that are compared, these stand for what is another in each item.
+    // Placeholders for the parts that differ between items, so that items can be compared.
     private static final String HOST = "\uE000";
     private static final String NAME = "\uE001";
     private static final String ID = "\uE002";
 
-    /** What may stand between two members: one separator, with room around it. */
+    /** One separator between two members, with optional whitespace. */
     private static final Pattern SEPARATOR = Pattern.compile("[\\s\\\\]*(?:[,;|]|&&)?[\\s\\\\]*");
 
-    /** Numbers of the first member that systems use; none where the text has no numbers. */
+    /** Candidates for the first member's ID; -1 means that the list has no IDs. */
     private static final int[] BASES = {-1, 0, 1};
 
     /**
@@ -31,23 +31,23 @@ record MemberList(String before, String peers, String after) {
      * @param host whether the name of its Service follows
      */
     record Mention(int start, int end, int ordinal, boolean host) {
-        /** Whether both can be of one list: {@code a-0=http://a-0.peers,a-1=http://a-1.peers}. */
+        /** Whether both can belong to one list: {@code a-0=http://a-0.peers,a-1=http://a-1.peers}. */
         boolean follows(Mention other) {
             return ordinal == other.ordinal || ordinal == other.ordinal + 1;
         }
     }
 
-    /** A member's part of the list: what is about it, and what stands between it and the next one. */
+    /** One member's item, and the text between it and the next item. */
     private record Part(String about, String behind) {}
 
-    /** The list of these members of the set; null where the text is none that {@code Peers} can compute. */
+    /** Parses a list of these members, or returns null if {@code Peers} cannot compute it. */
     static @Nullable MemberList of(String text, List<Mention> mentions, Workload set) {
         Mention first = mentions.get(0);
         Mention last = mentions.get(mentions.size() - 1);
         int count = last.ordinal() - first.ordinal() + 1;
         boolean hasHosts = mentions.stream().anyMatch(Mention::host);
         boolean isKnown = set.hasOrdinal(first.ordinal()) && set.hasOrdinal(last.ordinal());
-        // A list with a member that is not there is a mistake, and its text shows it.
+        // A list that names a nonexistent member is a mistake. It stays literal, so the user can see it.
         if (!isKnown || (!hasHosts && count < 2) || (count > 1 && first.ordinal() != set.firstOrdinal())) {
             return null;
         }
@@ -82,7 +82,7 @@ record MemberList(String before, String peers, String after) {
         return parts;
     }
 
-    /** @param all whether it is a list that has one member so far */
+    /** @param all whether it lists all members of a one-member cluster */
     private static MemberList one(String before, Part part, int ordinal, boolean all) {
         int begin = before.length();
         while (begin > 0 && !isEdge(before.charAt(begin - 1)) && before.charAt(begin - 1) != '=') {
@@ -104,7 +104,7 @@ record MemberList(String before, String peers, String after) {
         return Character.isWhitespace(c) || ",;\"'".indexOf(c) >= 0;
     }
 
-    /** @param base the number that the text has for the member with the ordinal 0; negative where it has none */
+    /** @param base the ID of the member with ordinal 0; negative if the list has no IDs */
     private static @Nullable MemberList several(String before, List<Part> parts, int first, int base, boolean all) {
         int last = parts.size() - 1;
         int number = first + base;
@@ -141,12 +141,12 @@ record MemberList(String before, String peers, String after) {
                 before.substring(0, before.length() - length(head, number)), peers, after.substring(tail.length()));
     }
 
-    /** Systems write a member's number before its address, and ports may look like one behind it. */
+    /** Systems write a member's ID before its address. A number after the address may be a port. */
     private static String withId(String text, int number, int base) {
         return base < 0 ? text : text.replaceAll("(?<![0-9])" + number + "(?![0-9])", ID);
     }
 
-    /** How long the text is for this member. */
+    /** The length of the text with this member's ID filled in. */
     private static int length(String marked, int number) {
         return marked.replace(ID, Integer.toString(number)).length();
     }
@@ -173,7 +173,7 @@ record MemberList(String before, String peers, String after) {
                 escaped(marked).replace(HOST, "{host}").replace(NAME, "{name}").replace(ID, "{id}"));
     }
 
-    /** As {@code Peers} reads braces. */
+    /** Escapes braces for {@code Peers}. */
     static String escaped(String text) {
         return text.replace("{", "{{").replace("}", "}}");
     }

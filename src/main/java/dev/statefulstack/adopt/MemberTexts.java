@@ -12,20 +12,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server is told about members. A stack gives its headless Service another name, so names that a text holds become
- * {@code Peers}, which computes them; where it has no words for a text, the new name stands in it.
+ * Converts strings that name members. A stack renames the headless Service, so member names become {@code Peers} calls.
+ * Where {@code Peers} cannot express a string, the Service's name is replaced in it.
  */
 final class MemberTexts {
-    /** {@code Map.of} takes no more. */
+    /** The limit of {@code Map.of}. */
     private static final int MOST_LISTS = 10;
 
     private static final String BEGIN = "(?<![A-Za-z0-9_.-])";
 
-    /** Names of variables whose value may be the name of a Service alone. */
+    /** Names of variables whose value may be a bare Service name. */
     private static final Pattern ABOUT_SERVICE =
             Pattern.compile(".*(SERVICE|SVC|HOST|PEER|SEED|DNS|DOMAIN|DISCOVERY|JOIN).*", Pattern.CASE_INSENSITIVE);
 
-    /** What begins and ends a word of a list. */
+    /** Find the boundaries of a list item. */
     private static final Pattern LAST_WORD = Pattern.compile("[^\\s,;=\"']*$");
 
     private static final Pattern FIRST_WORD = Pattern.compile("^[^\\s,;\"']*");
@@ -34,13 +34,13 @@ final class MemberTexts {
     private final Input input;
     private final Calls calls;
 
-    /** Variables that hold the name of the Service because another thing has it too. */
+    /** Variables that equal the Service's name only because something else shares that name. */
     private final List<String> services;
 
-    /** A pod of the set by its number; the second group is there where its Service follows. */
+    /** Matches a pod name. Group 1 is the ordinal, and group 2 the optional Service domain. */
     private final Pattern member;
 
-    /** The pod that reads the text, with its Service; null where no variable has its name. */
+    /** Matches the pod's own DNS name; null if no variable has the pod's name. */
     private final @Nullable Pattern self;
 
     MemberTexts(Member server, Input input, Calls calls) {
@@ -68,7 +68,7 @@ final class MemberTexts {
         this.self = names.equals("(?:)") || set.serviceName().isEmpty() ? null : Pattern.compile(names + host + end);
     }
 
-    /** A pattern of the text, and of the variables that hold it. */
+    /** A pattern that matches the text, or a reference to a variable with that value. */
     private static String either(List<MapNode> env, String text, BiPredicate<MapNode, String> holds) {
         StringJoiner all = new StringJoiner("|", "(?:", ")");
         if (!text.isEmpty()) {
@@ -113,7 +113,7 @@ final class MemberTexts {
         return found.after().isEmpty() ? "" : Calls.call("suffix", renamed(found.after()));
     }
 
-    /** Kubernetes puts nothing into files, so only lists are computed there. */
+    /** Kubernetes expands no variables in files, so only lists are computed there. */
     void file(String path, String text) {
         StringBuilder marked = new StringBuilder();
         StringJoiner marks = new StringJoiner(", ", "Map.of(", ")");
@@ -134,7 +134,7 @@ final class MemberTexts {
         }
     }
 
-    /** Whether a call with {@code Peers} says it. */
+    /** Whether the text becomes a {@code Peers} call. */
     boolean isComputed(String text) {
         return found(text) != null;
     }
@@ -172,7 +172,7 @@ final class MemberTexts {
         return null;
     }
 
-    /** A script is easier to read with the name in it. */
+    /** Skips multi-line scripts, which are easier to read with the literal name. */
     private @Nullable MemberList self(String text) {
         Matcher own = self == null || text.contains("\n") ? null : self.matcher(text);
         if (own == null || !own.find()) {
@@ -192,7 +192,7 @@ final class MemberTexts {
 
     // ---- names
 
-    /** The text with the names that headless Services have now. */
+    /** Replaces the old names of headless Services with the new ones. */
     String renamed(String text) {
         String renamed = input.names().renamed(text, set);
         for (String variable : services) {
@@ -202,7 +202,7 @@ final class MemberTexts {
         }
         Workload left = input.names().left(renamed, set.namespace());
         if (left != null) {
-            calls.note("the name " + left.serviceName() + ", which a text holds: if it means the Service, write "
+            calls.note("the name " + left.serviceName() + " in a string: if it refers to the Service, change it to "
                     + input.names().now(left));
         }
         return renamed;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Keeps secrets that manifests have as plain text out of the script: the stack reads them from a Secret instead. */
+/** Keeps plaintext secrets in manifests out of the script: the stack reads them from a Secret instead. */
 final class SecretArguments {
     private final String secret;
     private final Calls calls;
@@ -30,7 +30,7 @@ final class SecretArguments {
                         .contains(method)) {
             List<Span> secrets = Redactor.secrets(name.substring(name.lastIndexOf('/') + 1), value);
             if (!Redactor.text(name).equals(name)) {
-                calls.note(Redactor.text(name) + ", which is a name and its value in one");
+                calls.note(Redactor.text(name) + ", whose name contains a secret value");
             } else if (secrets.isEmpty()) {
                 calls.addAsIs(method, arguments);
             } else {
@@ -51,7 +51,7 @@ final class SecretArguments {
             calls.addAsIs(
                     "secretFile", name, secret, key(name.substring(name.lastIndexOf('/') + 1), "the file " + name));
         } else {
-            calls.note(name + ", whose value has a secret as plain text: take it from a Secret");
+            calls.note(name + ", whose value contains a plaintext secret: read it from a Secret");
         }
     }
 
@@ -80,8 +80,8 @@ final class SecretArguments {
 
     private String masked(String method, String text, List<Span> secrets) {
         if (!secrets.isEmpty()) {
-            calls.note("the secret in ." + method + "(...), which " + Redactor.MASK
-                    + " stands for: read it from a variable" + " that .envFromSecret(name, secret, key) sets");
+            calls.note("the secret in ." + method + "(...), masked as " + Redactor.MASK
+                    + ": read it from an environment variable set by .envFromSecret(name, secret, key)");
         }
         return Redactor.masked(text, secrets);
     }
@@ -94,14 +94,14 @@ final class SecretArguments {
         });
     }
 
-    /** A new key of the Secret, with a note on what belongs into it. */
+    /** Adds a key to the Secret, with a note on what to store in it. */
     private String key(String name, String content) {
         String legal = name.replaceAll("[^\\w.-]", "_");
         String key = legal;
         for (int number = 2; !keys.add(key); number++) {
             key = legal + "_" + number;
         }
-        calls.note(content + ", which the manifests have as plain text: put it into the key " + key + " of the Secret "
+        calls.note(content + ", which is plaintext in the manifests: store it in the key " + key + " of the Secret "
                 + secret);
         return key;
     }

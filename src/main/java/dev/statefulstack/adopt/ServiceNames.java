@@ -14,17 +14,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The headless Services that give pods their names. Stacks have their own, so the old names go, and texts change. */
+/** Replaces the names of the old headless Services with the names that stacks generate. */
 final class ServiceNames {
     private static final Pattern NO_NAME = Pattern.compile("[^A-Za-z0-9-]+");
     private static final String BEGIN = "(?<![A-Za-z0-9_.-])";
     private static final String END = "(?![A-Za-z0-9_-])";
     private static final String VARIABLE = "\\$[({]?[A-Za-z_][A-Za-z0-9_]*[)}]?";
 
-    /** What stands for the pod itself, or for all of them, before the name of the Service. */
+    /** A prefix of the Service's name that means the pod itself, or all pods. */
     private static final String SELF = "(?:[)}]|\\$[A-Za-z_][A-Za-z0-9_]*|\\*|_tcp|_udp)\\.";
 
-    /** By namespace and name of the Service: a text names few of thousands. */
+    /** Indexed by namespace and Service name, because there may be thousands. */
     private final Map<String, List<Workload>> sets = new HashMap<>();
 
     private final IdentityHashMap<Object, String> kept = new IdentityHashMap<>();
@@ -35,17 +35,17 @@ final class ServiceNames {
         }
     }
 
-    /** Says that the set's stack goes on with its names. */
+    /** Records that the StatefulSet's stack keeps the old Service name. */
     void keep(Workload set) {
         kept.put(set.document(), set.serviceName());
     }
 
-    /** The Service of the set when its stack runs. */
+    /** The Service's name after the migration. */
     String now(Workload set) {
         return kept.getOrDefault(set.document(), Identity.headless(set.name()));
     }
 
-    /** @param reader the set whose pods read the text */
+    /** @param reader the StatefulSet whose pods read the text */
     String renamed(String text, Workload reader) {
         String renamed = text;
         Set<String> known = new HashSet<>();
@@ -56,7 +56,7 @@ final class ServiceNames {
         return renamed;
     }
 
-    /** Sets whose pods have another name soon than the text says, which none of them reads. */
+    /** The StatefulSets whose old pod DNS names appear in a text from another object. */
     List<Workload> outdatedIn(String text, String namespace) {
         return namedIn(text, namespace, null).stream()
                 .filter(set -> !renamed(text, set, false, true).equals(text))
@@ -64,10 +64,10 @@ final class ServiceNames {
     }
 
     /**
-     * The text with the new name of one set's Service.
+     * Replaces the name of one StatefulSet's Service.
      *
-     * @param own whether the set's pods read it
-     * @param alone whether the name alone means this set, and not another one that shares the Service
+     * @param own whether this StatefulSet's pods read the text
+     * @param alone whether the bare name means this StatefulSet, and not another one that shares the Service
      */
     private String renamed(String text, Workload set, boolean own, boolean alone) {
         String old = Pattern.quote(set.serviceName()) + END;
@@ -75,7 +75,7 @@ final class ServiceNames {
         if (own) {
             renamed = replace(renamed, SELF, old, now(set));
         }
-        // Others reach the Service for clients by the name of the set.
+        // A stack's client Service has the StatefulSet's name, so that name stays valid for clients.
         boolean isForClients = set.serviceName().equals(set.name());
         if (alone && (own || !isForClients)) {
             renamed = replace(renamed, BEGIN, old + domain(set.namespace()), now(set));
@@ -84,7 +84,7 @@ final class ServiceNames {
         return alone && !isForClients && text.equals(set.serviceName()) && text.contains("-") ? now(set) : renamed;
     }
 
-    /** What follows the name of a Service, and nothing else: {@code .svc}, or a namespace. */
+    /** A lookahead that only a Service name satisfies: {@code .svc}, or a namespace. */
     static String domain(String namespace) {
         return namespace.isEmpty()
                 ? "(?=(?:\\.[a-z0-9-]+|\\." + VARIABLE + ")?\\.svc" + END + ")"
@@ -92,13 +92,13 @@ final class ServiceNames {
                         + "|\\." + Pattern.quote(namespace) + "(?![A-Za-z0-9_.-]))";
     }
 
-    /** A name of a Service that goes and that the text may mean; null where there is none. */
+    /** The StatefulSet whose removed Service the text may still refer to, or null. */
     @Nullable
     Workload left(String renamed, String namespace) {
         for (Workload set : namedIn(renamed, namespace, null)) {
-            boolean goes =
+            boolean isRemoved =
                     !set.serviceName().equals(set.name()) && set.serviceName().contains("-");
-            if (goes
+            if (isRemoved
                     && Pattern.compile(BEGIN + Pattern.quote(set.serviceName()) + END)
                             .matcher(renamed)
                             .find()) {
@@ -108,7 +108,7 @@ final class ServiceNames {
         return null;
     }
 
-    /** Sets that get another Service than the one that the text seems to name, the reader first. */
+    /** The StatefulSets whose Service is renamed and appears in the text, the reader first. */
     private List<Workload> namedIn(String text, String namespace, @Nullable Workload reader) {
         List<Workload> named = new ArrayList<>();
         for (String word : new HashSet<>(List.of(NO_NAME.split(text)))) {

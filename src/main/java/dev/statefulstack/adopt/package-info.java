@@ -1,4 +1,4 @@
-/** From manifests that run already to the Java that comes closest to them. */
+/** The {@code import} command: converts existing manifests to Java. */
 @NullMarked
 package dev.statefulstack.adopt;
 

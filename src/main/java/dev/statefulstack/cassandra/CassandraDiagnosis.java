@@ -11,20 +11,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** What {@code doctor} learns from Cassandra's nodes, and how it rebuilds a ring from the survivors. */
+/** Cassandra's log messages and health check for {@code doctor}, and the commands that rebuild a ring from the survivors. */
 final class CassandraDiagnosis {
     private static final String JOINED = "Starting listening for CQL clients|Startup complete";
 
     private CassandraDiagnosis() {}
 
-    /** The first two are our scripts' lines; the others are in apache/cassandra StorageService. */
+    /** The startup scripts log the first alternatives. Source of the others: apache/cassandra StorageService. */
     static LogMessage[] logMessages() {
         return new LogMessage[] {
             LogMessage.of(
                             "This disk is new, and nodes are down",
                             Fact.empty(),
-                            Fact.cause("it cannot copy its data while nodes are down")
-                                    .why("start the pods of these nodes. A node that lost its disk stays in the ring"
+                            Fact.cause("it cannot stream its data while other nodes are down")
+                                    .why("start the pods of those nodes. A node that lost its disk stays in the ring"
                                             + " until nodetool removenode removes it"))
                     .until(JOINED + "|Starts again, to take the place"),
             LogMessage.of("bootstrap gate: starting the server: join|JOINING: waiting for ring", Fact.empty())
@@ -50,13 +50,13 @@ final class CassandraDiagnosis {
                     ? List.of(Fact.problem("its ring has " + nodes.size() + " of " + replicas + " nodes"))
                     : List.of();
         }
-        // The pod that sees others down is not the one to blame.
+        // The fault is not in the pod that reports other nodes as down.
         Fact problem = Fact.problem("nodetool: not up and normal (UN): " + String.join("; ", bad))
                 .aboutCluster();
         if (bad.stream().noneMatch(line -> line.startsWith("DN"))) {
             return List.of(problem);
         }
-        problem = problem.why("compare the addresses with those of the pods. A node whose pod is down returns with it."
+        problem = problem.why("compare the addresses with the pod IPs. A node whose pod is down rejoins when the pod starts."
                 + " A node that lost its disk stays in the ring until nodetool removenode removes it");
         boolean isJoining = bad.stream().anyMatch(line -> line.startsWith("UJ"));
         return isJoining ? List.of(problem) : List.of(problem, Fact.hasData());

@@ -13,16 +13,16 @@ public interface Recovery {
      * The shell lines for {@code recover:}, which must work as printed; build them with {@link Kubectl}. They may wipe the empty
      * members, and never a survivor.
      *
-     * @return none where the system heals by itself in this state
+     * @return an empty list if the system recovers automatically from this state
      */
     List<String> commands(Loss loss);
 
     /**
-     * What {@code doctor} has seen. All lists hold pod names.
+     * The state that {@code doctor} observed. All lists contain pod names.
      *
-     * @param survivors the members with data, the one with the newest first
-     * @param empty the members without, by ordinal
-     * @param gated those of the empty members that the bootstrap gate still holds back
+     * @param survivors the members with data, most up-to-date first
+     * @param empty the members without data, by ordinal
+     * @param gated the empty members that the bootstrap gate still blocks
      * @param ready the members whose pods are ready
      */
     record Loss(Workload set, List<String> survivors, List<String> empty, List<String> gated, List<String> ready) {

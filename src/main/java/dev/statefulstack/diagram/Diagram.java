@@ -1,5 +1,6 @@
 package dev.statefulstack.diagram;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.diagram.Graph.Shape;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
@@ -22,33 +23,33 @@ import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws Services, sets and pods, who calls whom, and what the network policies leave open to whom. The text is for
- * Mermaid, which code hosts and documentation sites draw.
+ * Draws Services and workloads, the connections between them, and the traffic that NetworkPolicies allow. The output is a
+ * Mermaid flowchart, which code hosts and documentation sites render.
  */
 public final class Diagram {
-    /** What stands around addresses in lists, URLs, assignments and scripts. */
+    /** The delimiters of addresses in lists, URLs, assignments and scripts. */
     private static final String SEPARATORS = " \t\r\n,;=@\"'/\\()[]{}<>|&`";
 
     private static final int MOST_NAMES = 3;
 
-    /** Arrows from each of more workloads to each other hide everything else. */
+    /** More callers are drawn as one box, because their arrows would hide everything else. */
     private static final int MOST_CALLERS = 50;
 
     private final Inventory all;
     private final Graph graph;
 
-    /** What nobody can read, by the document without it. */
+    /** The invalid fields that were removed from each document. */
     private final IdentityHashMap<Document, List<FieldTypes.Misfit>> unclear = new IdentityHashMap<>();
 
-    /** By the documents of the workloads that they lead to. */
+    /** The Services that select each workload, by its document. */
     private final IdentityHashMap<Document, List<ServiceDocument>> services = new IdentityHashMap<>();
 
     private final Map<String, List<Workload>> byNamespace = new HashMap<>();
 
-    /** What rules for callers select; policies of many workloads often let the same ones in. */
+    /** Caches the workloads that a peer selector matches, because many policies repeat the same selector. */
     private final Map<String, List<Workload>> selected = new HashMap<>();
 
-    /** By a label that pods must have; those for all pods by the namespace. */
+    /** Indexed by namespace and first selector label; policies for all pods only by namespace. */
     private final Map<String, List<Policy>> policies = new HashMap<>();
 
     /** @param number in the order of the manifests */
@@ -93,9 +94,9 @@ public final class Diagram {
     }
 
     /**
-     * The diagram of several clusters, each with a frame of its own; it ends with a line feed.
+     * The diagram of several clusters, each in a separate subgraph; it ends with a line feed.
      *
-     * @param clusters the manifests by what to call their cluster; empty for no frame
+     * @param clusters the manifests by cluster name; an empty name gets no subgraph
      */
     public static String of(Map<String, List<Document>> clusters) {
         Graph graph = new Graph();
@@ -153,7 +154,7 @@ public final class Diagram {
         int pods = workload.replicas();
         List<FieldTypes.Misfit> misfits = unclear.getOrDefault(workload.document(), List.of());
         if (misfits.stream().anyMatch(misfit -> misfit.path().equals("spec.replicas"))) {
-            lines.add("pods: nobody knows how many");
+            lines.add("pods: unknown number");
         } else if (workload.isStatefulSet()) {
             int last = workload.firstOrdinal() + pods - 1;
             List<String> names = new ArrayList<>();
@@ -165,7 +166,7 @@ public final class Diagram {
                             ? String.join(", ", names)
                             : workload.firstPod() + " to " + workload.name() + "-" + last);
         } else if (workload.isDeployment()) {
-            lines.add(pods == 1 ? "1 pod" : pods + " pods");
+            lines.add(Counts.of(pods, "pod"));
         }
         for (MapNode container : workload.containers()) {
             String image = Nodes.text(container, "image");
@@ -185,9 +186,9 @@ public final class Diagram {
     }
 
     /**
-     * Who may call.
+     * A source of allowed traffic.
      *
-     * @param isKnown whether it is one of the workloads that are called, or works with them
+     * @param isKnown whether it is a workload in the input that the policy selects in its own namespace
      */
     private record Caller(String box, boolean isKnown) {}
 
@@ -195,7 +196,7 @@ public final class Diagram {
         return graph.box(name, "", Shape.ROUND, List.of(name));
     }
 
-    // ---- who may call, by network policies
+    // ---- allowed traffic, from NetworkPolicies
 
     private void callers(Workload workload) {
         List<Policy> policies = policiesOf(workload);
@@ -237,7 +238,7 @@ public final class Diagram {
         return ingress;
     }
 
-    /** The boxes that a rule lets in. */
+    /** The sources that an ingress rule allows. */
     private List<Caller> sources(MapNode rule, Workload target) {
         List<Caller> found = new ArrayList<>();
         List<MapNode> peers = Nodes.maps(rule, "from");
@@ -292,7 +293,7 @@ public final class Diagram {
         return String.join(", ", texts);
     }
 
-    /** Pods that a policy names are mostly members of one system, which call each other by name. */
+    /** Pods that a policy selects are usually peers, which connect through the headless Service. */
     private void mayCall(List<Caller> from, Workload workload, String port) {
         Map<ServiceDocument, String> named = new LinkedHashMap<>();
         Map<ServiceDocument, String> others = new LinkedHashMap<>();
@@ -333,7 +334,7 @@ public final class Diagram {
         return false;
     }
 
-    /** The Service's port that leads to the pods' one, with its name; empty where none does. */
+    /** The name and number of the Service port that targets this container port, or an empty string. */
     private static String servicePort(ServiceDocument service, Workload workload, String port) {
         for (MapNode one : service.ports()) {
             String target = Nodes.text(one, one.get("targetPort") == null ? "port" : "targetPort");
@@ -367,7 +368,7 @@ public final class Diagram {
         return ports;
     }
 
-    // ---- who calls, by the names in variables, commands and files
+    // ---- connections, from host names in variables, commands and files
 
     private void calls(Workload workload) {
         Map<ServiceDocument, String> found = new LinkedHashMap<>();
@@ -384,7 +385,7 @@ public final class Diagram {
             }
         }
         found.forEach((service, port) -> {
-            // What members may call on each other is there already.
+            // Traffic between peers is already drawn.
             if (!servicesOf(workload).contains(service)) {
                 graph.arrow(box(workload), box(service), named(service.ports(), "port", port));
             }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Boxes and arrows as Mermaid reads them. Source: mermaid-js/mermaid docs/syntax/flowchart.md. */
+/** Writes boxes and arrows in Mermaid syntax. Source: mermaid-js/mermaid docs/syntax/flowchart.md. */
 final class Graph {
     private static final int LONGEST = 80;
 
-    /** What a text could end its quotes with, or draw itself with. */
+    /** Characters that could end a quoted label or be read as markup. */
     private static final String SPECIAL = "\"#<>&`\\";
 
-    /** By part and group; the boxes outside of all groups stand under the empty name. */
+    /** By part and group; ungrouped boxes have the empty group name. */
     private final Map<String, Map<String, List<String>>> parts = new LinkedHashMap<>();
 
     private Map<String, List<String>> boxes = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class Graph {
      * Adds a box, unless there is one for {@code what}.
      *
      * @param what the thing that the box is for
-     * @param group a name around the box, or an empty text
+     * @param group the name of the enclosing subgraph, or an empty string
      * @param shape the brackets around the text
      * @return the id of the box
      */
@@ -56,7 +56,7 @@ final class Graph {
         return id;
     }
 
-    /** Adds an arrow; texts of the same one are joined. */
+    /** Adds an arrow. The labels of duplicate arrows are joined. */
     void arrow(String from, String to, String text) {
         Set<String> texts = arrows.computeIfAbsent(new Arrow(from, to), arrow -> new LinkedHashSet<>());
         if (!text.isEmpty()) {
@@ -78,7 +78,7 @@ final class Graph {
         }
     }
 
-    /** Other characters than ASCII are entity codes, so the text is the same in every encoding. */
+    /** Non-ASCII characters become entity codes, so the output is the same in every encoding. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.codePoints().limit(LONGEST).forEach(c -> {

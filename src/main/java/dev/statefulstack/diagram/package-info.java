@@ -1,4 +1,4 @@
-/** Pictures of manifests: who reaches whom, by which port. */
+/** Diagrams of manifests: which workloads connect to which, and on which ports. */
 @NullMarked
 package dev.statefulstack.diagram;
 

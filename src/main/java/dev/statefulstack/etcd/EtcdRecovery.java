@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The recovery after most disks are lost. An empty member with {@code --initial-cluster-state=existing} gets its old ID from the
- * survivor. It knows no voters, so it cannot campaign, but it votes for the survivor, which then sends it the data. Source:
+ * Recovers etcd after most disks are lost. An empty member with {@code --initial-cluster-state=existing} gets its old ID from the
+ * survivor. It has no voter list, so it cannot campaign, but it votes for the survivor, which then sends it the data. Source:
  * etcd-io/etcd server/etcdserver/bootstrap.go bootstrapExistingClusterNoWAL.
  */
 final class EtcdRecovery {

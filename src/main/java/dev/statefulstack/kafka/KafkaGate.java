@@ -5,7 +5,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Template;
 
 /**
- * Kafka's bootstrap gate. Brokers that do not vote are witnesses: under a new quorum they would give up all their partitions.
+ * Kafka's bootstrap gate. Non-voting brokers are witnesses: under a new quorum they would discard all their partitions.
  *
  * <p>A surviving quorum is not enough for combined nodes. After all brokers have stopped, the controller elects a partition's last known
  * leader even if that one has lost its volume. Source: apache/kafka PartitionChangeBuilder.canElectLastKnownLeader.

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Promotes the survivor. Patroni does not where it is more than 1 MB behind, or where no other synchronous replica confirms its
- * position. Source: patroni/patroni patroni/ha.py is_healthiest_node.
+ * Promotes the survivor. Patroni does not promote it automatically if it lags by more than 1 MB, or if no other synchronous replica
+ * confirms its position. Source: patroni/patroni patroni/ha.py is_healthiest_node.
  */
 final class PatroniRecovery {
     private PatroniRecovery() {}
@@ -22,9 +22,9 @@ final class PatroniRecovery {
         String container = servers.get(0).text("name");
         List<String> lines = new ArrayList<>();
         if (loss.survivors().size() + loss.empty().size() < loss.set().replicas()) {
-            lines.add("# Not all members have answered. Wait for the others if you can: they may have newer data.");
+            lines.add("# Some members did not respond. Wait for them if you can: they may have newer data.");
         }
-        // The failover is refused while the lock of the lost primary lasts, and while the survivor's server starts.
+        // Patroni rejects the failover until the lost primary's leader lock expires and the survivor's server has started.
         lines.add("until " + Kubectl.exec(loss.set(), survivor, container, "patronictl", "list") + " | grep -q '"
                 + survivor + " .*Leader'; do");
         lines.add("  "

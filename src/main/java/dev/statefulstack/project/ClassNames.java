@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The classes of a folder that the compiler wrote. */
+/** Lists the classes in a folder of compiler output. */
 final class ClassNames {
     private static final String SUFFIX = ".class";
 
     private ClassNames() {}
 
-    /** Names in order, the nested ones with a dollar; none where there is no such folder. */
+    /** Returns sorted binary names, or an empty list if the folder does not exist. */
     static List<String> in(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -25,7 +25,7 @@ final class ClassNames {
         }
     }
 
-    /** {@code package-info} and {@code module-info} are no names of classes. */
+    /** Excludes {@code package-info} and {@code module-info}. */
     private static boolean isClass(String file) {
         return file.endsWith(SUFFIX) && !file.contains("-");
     }

@@ -4,16 +4,17 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.algorithm.DiffAlgorithmListener;
 import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.Chunk;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.redact.RedactedSource;
 import dev.statefulstack.redact.Redactor;
 import java.util.List;
 
-/** What changed between two texts, short enough for a build's log. */
+/** A diff of two files, short enough for a build log. */
 final class Difference {
-    /** Lines that are shown of one file. */
+    /** The maximum number of lines shown per file. */
     private static final int MOST = 20;
 
-    /** Edits beyond which two texts have too little in common: the time to find them grows with their square. */
+    /** The diff is abandoned after this many edits, because its cost is quadratic in their number. */
     private static final int MOST_EDITS = 1000;
 
     private final StringBuilder text = new StringBuilder();
@@ -22,7 +23,7 @@ final class Difference {
 
     private Difference() {}
 
-    /** Each changed place with its line number, indented by two blanks, with a line end after each line. */
+    /** Returns each hunk with its line number, indented by two spaces. Every line ends with a newline. */
     static String between(String before, String after) {
         Difference difference = new Difference();
         List<String> old = before.lines().toList();
@@ -43,20 +44,20 @@ final class Difference {
         }
         if (deltas.isEmpty()) {
             difference.add(
-                    "  the line ends, or the end of the last line; git leaves them alone with a line '* text=auto"
-                            + " eol=lf' in .gitattributes");
+                    "  only the line endings or the final newline differ; to stop Git from converting them, add"
+                            + " '* text=auto eol=lf' to .gitattributes");
         }
         if (difference.hidden > 0) {
-            difference.text.append("  and ").append(difference.hidden).append(" lines more\n");
+            difference.text.append("  and ").append(Counts.of(difference.hidden, "more line")).append('\n');
         }
         return difference.text.toString();
     }
 
-    /** Ends the search when it is told how many edits it has tried. */
+    /** Aborts the diff after too many edits. */
     private static final class Limit implements DiffAlgorithmListener {
         @Override
         public void diffStart() {
-            // Nothing was tried yet.
+            // Only the steps matter.
         }
 
         @Override
@@ -68,7 +69,7 @@ final class Difference {
 
         @Override
         public void diffEnd() {
-            // There are few enough.
+            // Only the steps matter.
         }
     }
 

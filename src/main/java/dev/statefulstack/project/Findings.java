@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Findings of a project's environments. What several of them have is said once, with their names. */
+/** The findings of a project. A finding that several environments share is reported once, with their names. */
 final class Findings {
     private final boolean areNamed;
     private final Map<Finding, Set<String>> environments = new LinkedHashMap<>();
 
-    /** @param areNamed whether each finding says where it was found: that is no news where there is one environment */
+    /** @param areNamed whether each finding names its environments, which is redundant if there is only one */
     Findings(boolean areNamed) {
         this.areNamed = areNamed;
     }
@@ -29,25 +29,25 @@ final class Findings {
         }
     }
 
-    /** Adds one that names its environments itself. */
+    /** Adds a finding that already names its environments. */
     void add(Finding finding) {
         environments.computeIfAbsent(finding, found -> new LinkedHashSet<>(0));
     }
 
-    /** Removes those of these rules. */
+    /** Removes the findings with these rule ids. */
     void remove(Collection<String> ids) {
         environments.keySet().removeIf(finding -> ids.contains(finding.id()));
     }
 
-    /** Each once, in the order in which they were found. */
+    /** Returns the distinct findings in the order they were added. */
     List<Finding> all() {
-        Map<Finding, List<Finding>> alike = new LinkedHashMap<>();
+        Map<Finding, List<Finding>> similar = new LinkedHashMap<>();
         for (Finding finding : environments.keySet()) {
-            alike.computeIfAbsent(finding.inAnyNamespace(), same -> new ArrayList<>(1))
+            similar.computeIfAbsent(finding.inAnyNamespace(), same -> new ArrayList<>(1))
                     .add(finding);
         }
         List<Finding> all = new ArrayList<>();
-        alike.forEach((same, findings) -> {
+        similar.forEach((same, findings) -> {
             Set<String> names = new LinkedHashSet<>();
             int uses = 0;
             for (Finding finding : findings) {
@@ -55,7 +55,7 @@ final class Findings {
                 uses += where(finding).size();
             }
             if (findings.size() > 1 && uses > 0 && names.size() == uses) {
-                // A namespace for each environment, whose name says enough.
+                // Each environment has one namespace, so the environment's name is enough.
                 all.add(named(same, names));
             } else {
                 for (Finding finding : findings) {
@@ -74,10 +74,10 @@ final class Findings {
         if (!areNamed || names.isEmpty()) {
             return finding;
         }
-        List<String> said = new ArrayList<>();
+        List<String> titles = new ArrayList<>();
         for (String name : names) {
-            said.add(Environments.title(name));
+            titles.add(Environments.title(name));
         }
-        return finding.at((finding.origin() + " in " + String.join(", ", said)).strip());
+        return finding.at((finding.origin() + " in " + String.join(", ", titles)).strip());
     }
 }

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Which files of a folder were written by us, so that those of a stack that is gone can be told from the user's own.
+ * The list of generated files in an output folder. It distinguishes the files of a removed stack from the user's files.
  *
- * @param owner whose stacks they are; empty where nobody said
- * @param names in order
+ * @param owner the project that generated the files, or empty
+ * @param names sorted
  */
 record Index(String owner, List<String> names) {
-    /** Hidden, and without an ending that Argo CD, Flux or kubectl would take for a manifest. */
+    /** Hidden, and without an extension that Argo CD, Flux or kubectl would read as a manifest. */
     static final String FILE = ".statefulstack";
 
     private static final String COMMENT = "#";
@@ -34,9 +34,9 @@ record Index(String owner, List<String> names) {
     }
 
     /**
-     * The index in the folder; an empty one where there is none.
+     * Reads the folder's index, or returns an empty index if there is none.
      *
-     * @throws Problem if it is somebody else's, or names a file outside of the folder
+     * @throws Problem if it has another owner, or lists a file outside the folder
      */
     static Index read(OutputFolder folder, String owner) throws Problem, IOException {
         Optional<byte[]> bytes = folder.read(FILE);
@@ -63,7 +63,7 @@ record Index(String owner, List<String> names) {
         return of(owner, names);
     }
 
-    /** The names that a list has, in its order. */
+    /** Returns the file names in the text of an index, in their order. */
     static List<String> names(String list) {
         List<String> names = new ArrayList<>();
         for (String line : list.lines().toList()) {
@@ -76,15 +76,15 @@ record Index(String owner, List<String> names) {
 
     private static void refuseStranger(OutputFolder folder, String found, String owner) throws Problem {
         if (!found.equals(owner)) {
-            throw Problem.wrong("the folder " + folder.path() + " holds the manifests of " + found + ", and "
-                    + (owner.isEmpty() ? "this run has no owner" : "this is " + owner)
-                    + "\n  why: each would delete what the other has written"
+            throw Problem.wrong("the folder " + folder.path() + " contains the manifests of " + found + ", but "
+                    + (owner.isEmpty() ? "this run has no owner" : "this project is " + owner)
+                    + "\n  why: each project would delete the other's files"
                     + "\n  fix: if these are the same stacks, "
                     + (owner.isEmpty()
                             ? "add --owner " + shellWord(found)
-                            : "pass --owner " + shellWord(found) + ", or after a change of name put the new one into"
-                                    + " the line '" + OWNER.strip() + "' of " + FILE + " there")
-                    + "; otherwise give each a folder of its own");
+                            : "pass --owner " + shellWord(found) + ", or, if you renamed the project, update"
+                                    + " the line '" + OWNER.strip() + "' in the folder's " + FILE)
+                    + "; otherwise use a separate folder for each project");
         }
     }
 
@@ -96,13 +96,13 @@ record Index(String owner, List<String> names) {
         try {
             folder.refuseOutside(name);
         } catch (IllegalArgumentException e) {
-            throw unknown(folder, name, "is not below that folder");
+            throw unknown(folder, name, "is outside that folder");
         }
     }
 
     private static Problem unknown(OutputFolder folder, String name, String what) {
         return Problem.wrong(folder.path().resolve(FILE) + " lists " + name + ", which " + what
-                + "\n  why: listed files are deleted when their stack is gone"
+                + "\n  why: listed files are deleted when their stack is removed"
                 + "\n  fix: remove the line");
     }
 

@@ -30,7 +30,7 @@ final class KeepPatterns {
         return matchers.stream().anyMatch(matcher -> matcher.matches(path));
     }
 
-    /** Whether a pattern is this very path, and not a wildcard that also matches generated files. */
+    /** Whether a pattern is exactly this path, and not a wildcard that also matches generated files. */
     boolean names(String name) {
         return patterns.contains(name);
     }

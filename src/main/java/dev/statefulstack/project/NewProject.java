@@ -18,27 +18,27 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A project to begin with: one cluster for two environments, with its manifests.
+ * The starter project of {@code init}: one cluster in two environments, with its manifests.
  *
- * @param system the method of {@code StatefulStack} that makes the cluster
- * @param staging calls for this environment, on top of what is the same for all systems
- * @param production likewise
- * @param name of the cluster, which must be a DNS label
- * @param image of the cluster, which a newer version of the library then leaves as it is
+ * @param system the factory method of {@code StatefulStack}
+ * @param staging system-specific calls for staging
+ * @param production system-specific calls for production
+ * @param name the cluster's name, which must be a DNS label
+ * @param image the cluster's image, pinned so that a library upgrade does not change it
  */
 public record NewProject(String system, List<String> staging, List<String> production, String name, String image) {
-    /** Where the user goes on. */
+    /** The file that the user edits next. */
     public static final String SOURCE = "src/main/java/com/example/Platform.java";
 
     private static final String MANIFESTS = "manifests";
 
-    /** As the goal "check" names the project of the POM. */
+    /** The owner that the Maven goal "check" derives from the POM. */
     private static final String OWNER = "com.example:platform";
 
     /** All files except the manifests, by their paths in the project. */
     public Map<String, String> files() {
         Map<String, String> files = new LinkedHashMap<>();
-        // Else git on Windows changes line ends, and the manifests do not match any more.
+        // Otherwise Git on Windows converts line endings, and the manifests no longer match.
         files.put(".gitattributes", "* text=auto eol=lf\n");
         files.put(".gitignore", "target/\n");
         files.put("pom.xml", Template.load("project/pom.xml").fill());
@@ -70,7 +70,7 @@ public record NewProject(String system, List<String> staging, List<String> produ
     /**
      * Writes the project.
      *
-     * @throws Problem if anything of it is there already, or the name does not suit the system; nothing is written then
+     * @throws Problem if one of its files exists, or the name is invalid for the system; nothing is written then
      */
     public void write(Path folder) throws Problem, IOException {
         Map<String, String> files = files();
@@ -79,7 +79,7 @@ public record NewProject(String system, List<String> staging, List<String> produ
         try {
             ClassPath.compile("Platform", source(), classes);
             Sources sources = new Sources(List.of(classes), List.of(), null, ScriptCache.none(), false);
-            // Findings about the example, such as its single node in staging, come with the first change.
+            // Findings about the example, such as its single node in staging, are reported after the first change.
             PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
             new Project(sources, nowhere, false, Progress.NONE)
                     .generate(new Project.Target(folder.resolve(MANIFESTS), Layout.STACK, false, OWNER, List.of()));
@@ -92,10 +92,10 @@ public record NewProject(String system, List<String> staging, List<String> produ
         }
     }
 
-    /** Whole folders count: other sources may not compile, and other manifests would not match the stacks. */
+    /** Rejects existing top-level folders too: other sources may not compile, and other manifests would not match the stacks. */
     private static void refuseExisting(Path folder, Map<String, String> files) throws Problem {
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(folder)) {
-            throw Problem.unreadable(folder + " is not a folder\n  fix: name a new one");
+            throw Problem.unreadable(folder + " is not a folder\n  fix: specify a new folder");
         }
         List<String> names = new ArrayList<>(files.keySet());
         names.add(MANIFESTS);
@@ -108,10 +108,9 @@ public record NewProject(String system, List<String> staging, List<String> produ
         }
         if (!there.isEmpty()) {
             throw Problem.unreadable(
-                    "there is already " + String.join(", ", there) + " in "
-                            + folder.toAbsolutePath().normalize()
-                            + "\n  why: nothing is overwritten, so nothing was written"
-                            + "\n  fix: move these away, or name a new folder: init FOLDER, with Maven -Dstatefulstack.folder=FOLDER");
+                    folder.toAbsolutePath().normalize() + " already contains " + String.join(", ", there)
+                            + "\n  why: init never overwrites files, so nothing was written"
+                            + "\n  fix: move these away, or specify a new folder: init FOLDER, with Maven -Dstatefulstack.folder=FOLDER");
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** The files that a project is to have, held against those that are in its folder. */
+/** Compares a project's generated files with its output folder, and updates the folder. */
 final class Output {
     private static final List<String> MANIFESTS = List.of(".yaml", ".yml", ".json");
 
@@ -27,15 +27,15 @@ final class Output {
     private final KeepPatterns kept;
     private final Set<String> wanted = new TreeSet<>();
 
-    /** Those whose bytes differ, with what makes the text again: thousands of texts would not fit into memory. */
+    /** The files whose bytes differ. They are rendered again on demand, because thousands would not fit in memory. */
     private final Map<String, Supplier<String>> different = new TreeMap<>();
 
     private final Map<String, Object> origins = new TreeMap<>();
 
     /**
-     * Reads what was written before.
+     * Reads the index of the previous run.
      *
-     * @param kept patterns of files in the folder that are the user's own
+     * @param kept patterns of the user's files in the folder
      */
     Output(OutputFolder folder, String owner, List<String> kept) throws Problem, IOException {
         this.folder = folder;
@@ -44,7 +44,6 @@ final class Output {
         this.kept = new KeepPatterns(kept);
     }
 
-    /** Takes a file that is to be there. */
     void add(Part.File file) {
         wanted.add(file.name());
         if (!file.isThere()) {
@@ -53,12 +52,11 @@ final class Output {
         }
     }
 
-    /** Takes a file that is to be there. */
     void add(String name, String text) throws IOException {
         add(new Part.File(name, folder.holds(name, text.getBytes(StandardCharsets.UTF_8)), () -> text, ""));
     }
 
-    /** Whether there is nothing to write, and nothing was. */
+    /** Whether neither this run nor the previous one has any files. */
     boolean isEmpty() {
         return wanted.isEmpty() && before.names().isEmpty();
     }
@@ -72,15 +70,15 @@ final class Output {
         return different;
     }
 
-    /** The lines of the user's code that {@link #different()} comes from, by name. */
+    /** The source lines that define the files of {@link #different()}, by file name. */
     Map<String, Object> origins() {
         return origins;
     }
 
     /**
-     * Looks for files of the user that have the name of a generated one.
+     * Checks that no file of the user has the name of a generated file.
      *
-     * @throws Problem if writing would replace one
+     * @throws Problem if writing would overwrite one
      */
     void refuseClashes() throws Problem, IOException {
         List<String> clashes = new ArrayList<>();
@@ -95,14 +93,14 @@ final class Output {
         }
         if (!clashes.isEmpty()) {
             throw Problem.wrong(String.join("\n", clashes)
-                    + "\n  why: a stack, the objects of .with(...) or --kustomization get a file of the same name; nothing"
-                    + " was written"
-                    + "\n  fix: rename your file, and name the new one in --keep; or, to get the generated file, move"
+                    + "\n  why: a stack, the objects of .with(...) or --kustomization generate a file with the same name;"
+                    + " nothing was written"
+                    + "\n  fix: rename your file, and add the new name to --keep; or, to get the generated file, move"
                     + " yours out of the folder and remove its name from --keep");
         }
     }
 
-    /** A wildcard such as {@code *.yaml} matches generated files too, which go on being updated. */
+    /** A wildcard such as {@code *.yaml} also matches generated files, which are still updated. */
     private boolean isUsers(String name, String text) {
         if (kept.matches(name)) {
             return kept.names(name) || !indexed.contains(name) || !Layout.hasHeading(text);
@@ -110,7 +108,7 @@ final class Output {
         return !indexed.contains(name) && !isGenerated(text) && !text.isBlank();
     }
 
-    /** Generated files whose stack or object is gone. */
+    /** Generated files whose stack or object was removed. */
     List<String> leftBehind() throws IOException {
         Set<String> left = new TreeSet<>(lostFromIndex());
         left.addAll(before.names());
@@ -134,14 +132,14 @@ final class Output {
         return names;
     }
 
-    /** The file itself has to say that it was generated: the index alone could name any manifest. */
+    /** The file itself must be marked as generated, because the index could list any manifest. */
     private boolean isObsolete(String name) throws IOException {
         return !wanted.contains(name) && text(name).filter(Output::isGenerated).isPresent();
     }
 
     /**
      * Earlier versions removed the files of {@code Environment.with} from the index, and left them in the folder. They are
-     * known by their name and heading. A subfolder with an index of its own belongs to another project.
+     * recognized by name and heading. A subfolder with its own index belongs to another project.
      */
     private List<String> lostFromIndex() throws IOException {
         List<String> lost = new ArrayList<>();
@@ -180,7 +178,7 @@ final class Output {
         return Layout.hasHeading(text) || text.contains(Labels.MANAGED_BY + ": " + Labels.MANAGER);
     }
 
-    /** Manifests that were not generated here: who applies the folder applies them too. */
+    /** Manifests that this project did not generate. Applying the folder applies them too. */
     List<String> foreign() throws IOException {
         Set<String> left = new HashSet<>(leftBehind());
         List<String> foreign = new ArrayList<>();
@@ -192,7 +190,7 @@ final class Output {
         return foreign;
     }
 
-    /** What to do about {@link #foreign()} files, with the options as they are typed. */
+    /** The fix for {@link #foreign()} files, with the options to type. */
     String mendForeign(List<String> foreign) {
         String them = foreign.size() == 1 ? "it" : "them";
         return "delete " + them + ", or keep " + them + " with " + kept.adding(foreign);
@@ -204,9 +202,9 @@ final class Output {
     }
 
     /**
-     * Writes what differs and deletes what is left behind.
+     * Writes changed files and deletes obsolete ones.
      *
-     * <p>The index first, with old and new names: whatever an interrupted run leaves, the next one knows.
+     * <p>The index is written first, with old and new names, so that the next run can clean up after an interrupted one.
      */
     void write() throws Problem, IOException {
         List<String> left = leftBehind();
@@ -232,8 +230,8 @@ final class Output {
             }
         } catch (IOException e) {
             throw Problem.unreadable("cannot write " + e.getMessage()
-                    + "\n  why: no file is half-written, but some may still be those of the last run"
-                    + "\n  fix: remove the cause, and run generate again before you apply the folder");
+                    + "\n  why: no file is half-written, but some may still be from the previous run"
+                    + "\n  fix: fix the cause, and run generate again before you apply the folder");
         }
     }
 
@@ -242,8 +240,8 @@ final class Output {
     }
 
     static boolean isManifest(String name) {
-        for (String ending : MANIFESTS) {
-            if (name.endsWith(ending)) {
+        for (String extension : MANIFESTS) {
+            if (name.endsWith(extension)) {
                 return true;
             }
         }

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What became of the stacks of one namespace: little enough to be kept for all of them.
+ * The result of checking one namespace, small enough to keep in memory for all namespaces.
  *
- * @param remarks on stacks that the folder has
- * @param remarksOnNew on stacks that it does not have yet
+ * @param remarks warnings and infos about stacks that are already in the folder
+ * @param remarksOnNew warnings and infos about new stacks
  * @param files of the stacks without errors
- * @param links of the stacks without errors, for what only their whole environment can show
+ * @param links of the stacks without errors, for checks that need the whole environment
  */
 record Part(
         List<Finding> errors, List<Finding> remarks, List<Finding> remarksOnNew, List<File> files, List<Links> links) {
     /**
-     * A file that is to be there.
+     * A generated file.
      *
-     * @param isThere with these very bytes
-     * @param text makes it again
-     * @param origin the line of the user's code that it comes from, or empty; its text is made late
+     * @param isThere whether the folder has it with identical bytes
+     * @param text renders it again
+     * @param origin the source line that defines it, or empty; converted to a string lazily
      */
     record File(String name, boolean isThere, Supplier<String> text, Object origin) {}
 }

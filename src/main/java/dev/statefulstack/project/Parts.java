@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Checks an environment namespace by namespace, so that the manifests of one at a time are in memory, and several are
- * looked at side by side. Those of one namespace share what they have in common.
+ * Checks an environment one namespace at a time, to limit memory, and several namespaces in parallel. The manifests of
+ * one namespace share equal subtrees.
  *
- * <p>What stacks can do to each other ends at their namespace, but for names of another namespace's Services. So a
- * namespace is checked together with those that its manifests name.
+ * <p>Stacks affect each other only within a namespace, except through references to another namespace's Services. So a
+ * namespace is checked together with the namespaces that its manifests refer to.
  *
  * @param names of the stacks' files
  * @param prefix of all files of the environment
@@ -37,10 +37,10 @@ record Parts(
         Layout layout,
         String prefix,
         OutputFolder folder) {
-    /** So many stacks' manifests are in memory in full. */
+    /** The number of stacks whose complete manifests are in memory at once. */
     private static final int AT_A_TIME = 64;
 
-    /** One for each namespace, in the order in which they were named first. */
+    /** Returns one result per namespace, in order of first use. */
     List<Part> all(Progress progress) throws IOException {
         try {
             return byNamespace.entrySet().parallelStream()
@@ -75,7 +75,7 @@ record Parts(
         return new Part(errors, remarks, remarksOnNew, files, links);
     }
 
-    /** Several at a time, which then keep only what they don't have in common with the first of their kind. */
+    /** Builds stacks in batches. Each then keeps only what differs from the first stack of its class. */
     private static StackGroup gather(List<Planned> stacks, Consumer<Made> kept, Progress progress) {
         StackGroup group = new StackGroup();
         Map<Class<?>, Manifests> first = new HashMap<>();
@@ -90,7 +90,7 @@ record Parts(
         return group;
     }
 
-    /** A stack by itself: a group of one, or of none where it has errors. */
+    /** One built stack. Its group is empty if the stack has errors. */
     private record Made(Planned planned, StackGroup group, List<Finding> remarks, List<Links> links) {
         static Made of(Planned stack) {
             StackGroup group = new StackGroup();
@@ -133,7 +133,7 @@ record Parts(
             others.addAll(theirs.errors());
             wider.addAll(theirs);
         }
-        // Theirs are said where their own namespace is looked at.
+        // The other namespaces' errors are reported when those namespaces are checked.
         List<Finding> errors = new ArrayList<>(wider.errors());
         errors.removeAll(others);
         return errors;

@@ -8,13 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stack of a project.
  *
- * <p>Manifests are made again whenever they are needed: a stack gives the same ones each time, and those of thousands of
- * stacks would not fit into memory. Only what a script emits is kept as it was then, since a script's variables go on
- * changing.
+ * <p>Manifests are rebuilt on demand: they are deterministic, and those of thousands of stacks would not fit in memory.
+ * Only a script's manifests are kept from the time of {@code emit}, because its variables can change afterwards.
  *
- * @param line where it was handed over
- * @param source the class or the script that hands it over, named alike on every machine
- * @param made its manifests, where they were made already
+ * @param line where it was emitted or provided
+ * @param source the class or script that defines it, with the same name on every machine
+ * @param made its manifests, if they are already built
  */
 record Planned(
         AnyStack stack,

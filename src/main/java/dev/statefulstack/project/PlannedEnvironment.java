@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The stacks of one environment, before anything is made of them. */
+/** The stacks of one environment, before their manifests are built. */
 final class PlannedEnvironment {
     private final List<Planned> stacks = new ArrayList<>();
     private final List<Finding> errors = new ArrayList<>();
@@ -18,7 +18,7 @@ final class PlannedEnvironment {
         stacks.add(stack);
     }
 
-    /** Adds what a script has emitted, which is checked already. */
+    /** Adds the stacks that a script emitted, which are already checked. */
     void addAll(StackGroup emitted, String source) {
         for (StackGroup.Member member : emitted.members()) {
             stacks.add(Planned.of(member, source));
@@ -30,7 +30,7 @@ final class PlannedEnvironment {
         return stacks;
     }
 
-    /** The classes and scripts that hand them over. */
+    /** The classes and scripts that define the stacks. */
     Set<String> sources() {
         Set<String> sources = new LinkedHashSet<>();
         for (Planned stack : stacks) {
@@ -39,7 +39,7 @@ final class PlannedEnvironment {
         return sources;
     }
 
-    /** What was wrong with stacks that were checked already. */
+    /** The errors of the stacks that are already checked. */
     List<Finding> errors() {
         return errors;
     }
@@ -53,7 +53,7 @@ final class PlannedEnvironment {
         return parts;
     }
 
-    /** All stacks, checked by themselves and ready to be checked together. */
+    /** Checks each stack separately, and returns a group for checking them together. */
     StackGroup group() {
         StackGroup group = new StackGroup();
         for (Planned stack : stacks) {

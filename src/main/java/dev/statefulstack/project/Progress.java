@@ -1,11 +1,10 @@
 package dev.statefulstack.project;
 
-/** Hears how far long work has come. Called from several threads. */
+/** A progress listener. Called from several threads. */
 @FunctionalInterface
 public interface Progress {
-    /** For those who don't show it. */
     Progress NONE = stacks -> {};
 
-    /** So many stacks more are done. */
+    /** Reports that this many more stacks are done. */
     void add(int stacks);
 }

@@ -1,5 +1,6 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.files.OutputFolder;
@@ -24,13 +25,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** What can be done with the stacks of a project: write their manifests, hold a folder against them, print them. */
+/** Generates, checks and prints the manifests of a project. */
 public final class Project {
     /**
-     * Where manifests go and how.
+     * The output folder and its options.
      *
-     * @param owner whose stacks they are: a folder takes only one project's; empty for anybody's
-     * @param kept patterns of manifests in the folder that are the user's own
+     * @param owner the project's name, or empty; a folder belongs to one project
+     * @param kept patterns of the user's manifests in the folder
      */
     public record Target(Path folder, Layout layout, boolean kustomization, String owner, List<String> kept) {
         public Target {
@@ -42,19 +43,18 @@ public final class Project {
      * What was written.
      *
      * @param summary in one line
-     * @param origins the lines of the user's code that the written files come from, by their paths in the folder
+     * @param origins the source lines that define the written files, by path in the folder
      */
     public record Written(String summary, Map<String, Object> origins) {}
 
     /**
-     * What the folder of an environment is to hold.
+     * The generated content of an environment's folder.
      *
-     * @param texts by their paths in it
-     * @param origins the lines of the user's code that they come from, by the same paths
+     * @param texts the files' content, by path
+     * @param origins the source lines that define the files, by path
      */
     public record Folder(Map<String, String> texts, Map<String, Object> origins) {}
 
-    /** What is said where there is nothing to do. */
     private static final String NO_STACKS = "no stacks were found";
 
     private final Sources sources;
@@ -65,8 +65,8 @@ public final class Project {
     /**
      * Nothing is read yet.
      *
-     * @param err gets findings that are no errors, and what providers and scripts print
-     * @param infos whether findings of severity info are told, and not only counted
+     * @param err receives warnings, infos, and the output of providers and scripts
+     * @param infos whether to print findings of severity info, and not only count them
      */
     public Project(Sources sources, PrintStream err, boolean infos, Progress progress) {
         this.sources = sources;
@@ -76,18 +76,18 @@ public final class Project {
     }
 
     /**
-     * Brings the folder up to date: writes what differs, and deletes what was written here for stacks that are gone.
+     * Updates the folder: writes changed files, and deletes the generated files of removed stacks.
      *
-     * @throws Problem if anything is wrong with the project; nothing is written then
+     * @throws Problem if the project has errors; nothing is written then
      */
     public Written generate(Target target) throws Problem, IOException {
         return generate(target, changing -> {});
     }
 
     /**
-     * The same for those who want to see the folder before it changes.
+     * Updates the folder, and calls back before changing it.
      *
-     * @param before gets the paths of the files that will be written or deleted
+     * @param before receives the paths of the files that will be written or deleted
      */
     public Written generate(Target target, Consumer<Set<String>> before) throws Problem, IOException {
         Output output = output(target);
@@ -97,16 +97,16 @@ public final class Project {
         List<String> foreign = output.foreign();
         if (!foreign.isEmpty()) {
             err.println(Printable.text("warning  " + target.folder() + ": " + String.join(", ", foreign)
-                    + (foreign.size() == 1 ? " is" : " are") + " not made from a stack"
-                    + "\n  why: whoever applies the folder applies " + (foreign.size() == 1 ? "it" : "them") + " too"
+                    + (foreign.size() == 1 ? " is" : " are") + " not generated from a stack"
+                    + "\n  why: applying the folder applies " + (foreign.size() == 1 ? "it" : "them") + " too"
                     + "\n  fix: " + output.mendForeign(foreign)));
         }
         List<String> stale = output.keptBehind();
         if (!stale.isEmpty()) {
             err.println(Printable.text("warning  " + target.folder() + ": no longer generated, but not deleted, because"
                     + " a pattern of --keep matches: " + String.join(", ", stale)
-                    + "\n  why: whoever applies the folder goes on applying these objects"
-                    + "\n  fix: delete the files if the objects are to go, and narrow the pattern to your own files"));
+                    + "\n  why: applying the folder still applies these objects"
+                    + "\n  fix: delete the files if you want to remove the objects, and narrow the pattern to your own files"));
         }
         List<String> left = output.leftBehind();
         Set<String> changing = new TreeSet<>(output.different().keySet());
@@ -120,29 +120,29 @@ public final class Project {
     }
 
     /**
-     * Holds the folder against what the stacks give now, and writes nothing.
+     * Compares the folder with the current stacks. Writes nothing.
      *
-     * @param mend the command that brings the folder up to date
-     * @return what was found, in one line
-     * @throws Problem if the folder is not up to date, or anything is wrong with the project
+     * @param fixHint the command that updates the folder
+     * @return a one-line summary
+     * @throws Problem if the folder is out of date, or the project has errors
      */
-    public String check(Target target, String mend) throws Problem, IOException {
+    public String check(Target target, String fixHint) throws Problem, IOException {
         Output output = output(target);
         if (output.isEmpty()) {
             return NO_STACKS;
         }
         Staleness staleness = new Staleness(new OutputFolder(target.folder()), output);
         if (staleness.isAny()) {
-            throw Problem.wrong(staleness.report(mend));
+            throw Problem.wrong(staleness.report(fixHint));
         }
         return target.folder() + ": " + files(output) + ", all up to date";
     }
 
     /**
-     * All manifests as one text.
+     * Returns all manifests as one YAML stream.
      *
-     * @param environments the names of those that are wanted; all where there are none
-     * @throws Problem if anything is wrong with the project, or there is no such environment
+     * @param environments the environments to include; all if empty
+     * @throws Problem if the project has errors, or an environment does not exist
      */
     public String print(List<String> environments) throws Problem, IOException {
         StringBuilder all = new StringBuilder();
@@ -155,10 +155,10 @@ public final class Project {
     }
 
     /**
-     * What must exist before the first apply, as a text to work through.
+     * Returns a checklist of what must exist before the first apply.
      *
-     * @param environments the names of those that are wanted; all where there are none
-     * @throws Problem if anything is wrong with the project, or there is no such environment
+     * @param environments the environments to include; all if empty
+     * @throws Problem if the project has errors, or an environment does not exist
      */
     public String requirements(List<String> environments) throws Problem, IOException {
         Map<String, List<Requirement>> all = new LinkedHashMap<>();
@@ -170,11 +170,11 @@ public final class Project {
     }
 
     /**
-     * The images that nodes pull, one in each line.
+     * Returns the images that Kubernetes nodes pull, one per line.
      *
-     * @param pairs only those that a registry of the environment has in place of another one, each behind its name there
-     * @param environments the names of those that are wanted; all where there are none
-     * @throws Problem if anything is wrong with the project, or there is no such environment
+     * @param pairs whether to list only mirrored images, each as its source followed by its name in the mirror
+     * @param environments the environments to include; all if empty
+     * @throws Problem if the project has errors, or an environment does not exist
      */
     public String images(boolean pairs, List<String> environments) throws Problem, IOException {
         Map<String, String> all = new TreeMap<>();
@@ -190,7 +190,7 @@ public final class Project {
             }
         });
         if (pairs && text.isEmpty() && !all.isEmpty()) {
-            err.println("all images come from where their names say; Environment.registry(...) names another registry");
+            err.println("no image is mirrored; set a mirror with Environment.registry(...)");
         }
         return Printable.text(text.toString());
     }
@@ -210,21 +210,21 @@ public final class Project {
 
     private static String list(Set<String> environments) {
         if (environments.size() == 1 && environments.contains("")) {
-            return "this project has one environment, without a name\n  fix: name none";
+            return "this project has only an unnamed environment\n  fix: omit the environment name";
         }
         List<String> names = new ArrayList<>();
         for (String name : environments) {
-            names.add(name.isEmpty() ? "one without a name" : "'" + name + "'");
+            names.add(name.isEmpty() ? "an unnamed one" : "'" + name + "'");
         }
-        return "there are " + (names.isEmpty() ? "no stacks at all" : String.join(", ", names));
+        return names.isEmpty() ? "this project has no stacks" : "this project has " + String.join(", ", names);
     }
 
     /**
-     * The manifests as they would be written, without those for Kustomize.
+     * Returns the files that {@code generate} would write, without Kustomizations.
      *
-     * @param environments the names of those that are wanted; all where there are none
-     * @return by the names of all environments; empty for those that are not wanted
-     * @throws Problem if anything is wrong with the project
+     * @param environments the environments to include; all if empty
+     * @return a folder for every environment; empty for those that are not included
+     * @throws Problem if the project has errors
      */
     public Map<String, Folder> files(Layout layout, List<String> environments) throws Problem, IOException {
         Map<String, PlannedEnvironment> planned = sources.read(err);
@@ -254,9 +254,9 @@ public final class Project {
     }
 
     /**
-     * The stacks of each environment with their manifests, for those who want all of them in memory.
+     * Builds and checks the stacks of each environment, and keeps all manifests in memory.
      *
-     * @param environments the names of those that are wanted; all where there are none
+     * @param environments the environments to include; all if empty
      * @throws Problem if one has errors
      */
     private Map<String, StackGroup> sound(Map<String, PlannedEnvironment> planned, List<String> environments)
@@ -292,7 +292,7 @@ public final class Project {
         WholeEnvironments whole = new WholeEnvironments(true);
         Map<String, PlannedEnvironment> environments = sources.read(err);
         if (environments.isEmpty() && !output.isEmpty()) {
-            throw Problem.wrong("no stacks were found, and " + target.folder() + " holds the manifests of some"
+            throw Problem.wrong("no stacks were found, but " + target.folder() + " contains generated manifests"
                     + "\n  why: all of them would be deleted"
                     + "\n  fix: compile the project, and make its providers public; if you removed the stacks on"
                     + " purpose, delete the folder");
@@ -341,6 +341,6 @@ public final class Project {
     }
 
     private static String files(Output output) {
-        return output.size() == 1 ? "1 file" : output.size() + " files";
+        return Counts.of(output.size(), "file");
     }
 }

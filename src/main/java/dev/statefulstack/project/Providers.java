@@ -22,16 +22,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the classes that say what a project has, and asks them.
+ * Finds and calls a project's {@link StackProvider} classes.
  *
- * @param err gets what is worth knowing
- * @param stackTraces whether what a provider throws is shown with all of its lines
+ * @param err receives informational messages
+ * @param stackTraces whether to print the full stack trace when a provider throws
  */
 record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
     /**
      * The public classes in these folders that are providers.
      *
-     * @param problems gets those that may be one and cannot be loaded: without them, their manifests would be left behind
+     * @param problems receives possible providers that cannot be loaded; skipping them would make their manifests look obsolete
      */
     List<Class<? extends StackProvider>> find(List<Path> folders, List<Problem> problems) throws IOException {
         List<Class<? extends StackProvider>> found = new ArrayList<>();
@@ -54,7 +54,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
                     if (mentionsStacks(name)) {
                         problems.add(unloadable(name, e));
                         if (e instanceof UnsupportedClassVersionError) {
-                            // The others of the project are the same.
+                            // The project's other classes have the same class file version.
                             return found;
                         }
                     }
@@ -64,7 +64,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
         return found;
     }
 
-    /** Whether the class says in its signatures that it has to do with stacks, as each provider does. */
+    /** Whether the class file refers to the package of stacks, as every provider does. */
     private boolean mentionsStacks(String name) throws IOException {
         try (InputStream bytes = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
             return bytes != null
@@ -78,19 +78,18 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
                 + "\n  fix: "
                 + (error instanceof UnsupportedClassVersionError
                         ? "run this with the JDK that compiles the project, or a newer one"
-                        : "put what it needs on the project's class path, or name the providers that are to be asked"));
+                        : "add its dependencies to the project's class path, or list the providers explicitly"));
     }
 
-    /** @throws Problem if there is no such class, or it is no provider */
+    /** @throws Problem if the class does not exist, or is not a provider */
     Class<? extends StackProvider> named(String name) throws Problem {
         Class<?> type;
         try {
             type = Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {
             throw Problem.unreadable("there is no class " + name
-                    + "\n  why: it was named as a provider of stacks, and is not on the project's class path"
-                    + "\n  fix: compile the project first, and write the name as Java does, with its package and"
-                    + " with a $"
+                    + "\n  why: it is listed as a stack provider, but is not on the project's class path"
+                    + "\n  fix: compile the project first, and use the fully qualified name, with a $"
                     + " before a nested class");
         } catch (LinkageError e) {
             throw unloadable(name, e);
@@ -103,7 +102,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
         return type.asSubclass(StackProvider.class);
     }
 
-    /** @throws Problem if the class cannot be made, or throws */
+    /** @throws Problem if the class cannot be instantiated, or throws */
     List<Environment> environments(Class<? extends StackProvider> type) throws Problem {
         List<Environment> environments;
         try {
@@ -117,16 +116,16 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
             throw thrown(type, e);
         }
         if (environments == null || Arrays.asList(environments.toArray()).contains(null)) {
-            throw Problem.wrong(type.getName() + ": environments() gives "
-                    + (environments == null ? "null" : "a list that holds null")
-                    + "\n  fix: leave it out; a provider that has none returns List.of()");
+            throw Problem.wrong(type.getName() + ": environments() returns "
+                    + (environments == null ? "null" : "a list that contains null")
+                    + "\n  fix: remove the null; return List.of() if there are no environments");
         }
         Set<String> names = new HashSet<>();
         for (Environment environment : environments) {
             if (!names.add(environment.name())) {
-                throw Problem.wrong(type.getName() + ": environments() gives "
+                throw Problem.wrong(type.getName() + ": environments() returns "
                         + (environment.name().isEmpty()
-                                ? "two environments without a name"
+                                ? "two unnamed environments"
                                 : "the environment '" + environment.name() + "' twice")
                         + "\n  why: the files of both would be in one folder, and another environment may be missing"
                         + "\n  fix: rename one, or put all stacks into one environment");
@@ -142,14 +141,14 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
                 return type.getConstructor();
             }
         } catch (NoSuchMethodException e) {
-            // Said below.
+            // Reported below.
         }
-        throw Problem.wrong(type.getName() + ": the provider cannot be made"
-                + "\n  why: that takes a public class, static if it is nested, with a public constructor without"
-                + " parameters; an enum has none"
+        throw Problem.wrong(type.getName() + ": the provider cannot be instantiated"
+                + "\n  why: it must be a public class (static if nested, and not an enum) with a public no-argument"
+                + " constructor"
                 + "\n  fix: public " + (type.isMemberClass() ? "static " : "") + "final class " + type.getSimpleName()
                 + " { public " + type.getSimpleName()
-                + "() {} }, or make the class abstract if it is a base of others");
+                + "() {} }, or make the class abstract if it is a base class");
     }
 
     private Problem thrown(Class<?> type, Throwable thrown) {
@@ -179,7 +178,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
         return Problem.wrong(Redactor.text(text.toString()));
     }
 
-    /** Neither the JDK's nor ours. */
+    /** Whether the frame is in neither the JDK nor this library. */
     private static boolean isUsers(StackTraceElement frame) {
         String type = frame.getClassName();
         return !type.startsWith("java.")

@@ -1,5 +1,6 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
@@ -7,8 +8,8 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * Findings that are no errors. Those of severity info are only counted, because they come with every run; of a stack that
- * is new, nobody has seen them yet.
+ * Warnings and infos. Infos are only counted, because they would repeat in every run. Those of a new stack are printed,
+ * because the user has not seen them yet.
  */
 final class Remarks {
     private final boolean infos;
@@ -16,10 +17,10 @@ final class Remarks {
     private final Findings counted;
 
     /**
-     * None yet.
+     * Creates an empty collection.
      *
-     * @param areNamed whether each says in which environments it was found
-     * @param infos whether all are told, and none is only counted
+     * @param areNamed whether each finding names its environments
+     * @param infos whether to print all infos
      */
     Remarks(boolean areNamed, boolean infos) {
         this.infos = infos;
@@ -34,7 +35,7 @@ final class Remarks {
         }
     }
 
-    /** Adds one that names its environments itself. */
+    /** Adds a finding that already names its environments. */
     void add(Finding finding) {
         told.add(finding);
     }
@@ -45,8 +46,8 @@ final class Remarks {
         }
         int count = counted.all().size();
         if (count > 0) {
-            err.println("info  " + count + (count == 1 ? " finding is" : " findings are")
-                    + " only worth knowing; --infos lists " + (count == 1 ? "it" : "them"));
+            err.println("info  " + Counts.of(count, "informational finding") + "; --infos lists "
+                    + (count == 1 ? "it" : "them"));
         }
     }
 }

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a project's stacks come from.
  *
- * @param classes folders of compiled classes that are searched for providers, unless some are named
- * @param providers the names of providers
- * @param scripts a jshell script, or a folder of them, or null; what lies in a folder of it belongs to the environment of that name
- * @param cache of what scripts were compiled to
- * @param stackTraces whether what a provider throws is shown with all of its lines
+ * @param classes folders of compiled classes, searched for providers if {@code providers} is empty
+ * @param providers the class names of providers
+ * @param scripts a jshell script, a folder of scripts, or null; a subfolder's scripts belong to the environment of that name
+ * @param cache the cache of compiled scripts
+ * @param stackTraces whether to print the full stack trace when a provider throws
  */
 public record Sources(
         List<Path> classes,
@@ -47,10 +47,9 @@ public record Sources(
     }
 
     /**
-     * The stacks of each environment, by its name, in the order in which they were said: providers by the names of their
-     * classes, then scripts by their paths.
+     * Returns the stacks by environment name, in definition order: providers by class name, then scripts by path.
      *
-     * @param err gets what providers and scripts print
+     * @param err receives the output of providers and scripts
      * @throws Problem with everything that a provider or a script throws
      */
     Map<String, PlannedEnvironment> read(PrintStream err) throws Problem, IOException {
@@ -125,7 +124,7 @@ public record Sources(
         }
     }
 
-    /** The path below the folder of scripts, the same on every machine. */
+    /** The path relative to the scripts folder, the same on every machine. */
     private String below(Path path) {
         return Objects.requireNonNull(scripts).relativize(path).toString().replace('\\', '/');
     }
@@ -139,14 +138,14 @@ public record Sources(
         for (String name : environments) {
             String other = folders.put(name.toLowerCase(Locale.ROOT), name);
             if (other != null) {
-                problems.add(Problem.wrong("the environments '" + other + "' and '" + name + "' would have one folder"
-                        + "\n  why: Windows and macOS do not distinguish upper-case from lower-case letters"
-                        + "\n  fix: write both the same, or give one another name"));
+                problems.add(Problem.wrong("the environments '" + other + "' and '" + name + "' would share a folder"
+                        + "\n  why: file names on Windows and macOS are case-insensitive"
+                        + "\n  fix: use the same spelling for both, or rename one"));
             }
         }
     }
 
-    /** All at once, with what is wrong with the stacks that could be read. */
+    /** Reports all problems at once, with the errors of the stacks that could be read. */
     private static void refuse(List<Problem> problems, Map<String, PlannedEnvironment> groups) throws Problem {
         if (problems.isEmpty()) {
             return;

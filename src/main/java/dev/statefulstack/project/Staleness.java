@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 
-/** In what a folder is not what the stacks give now. */
+/** The differences between an output folder and the current stacks. */
 final class Staleness {
-    /** Files whose difference is shown; of the others, their names. */
+    /** The number of files shown with a diff. The others are only listed. */
     private static final int MOST = 10;
 
     private final OutputFolder folder;
@@ -34,8 +34,8 @@ final class Staleness {
         return !output.different().isEmpty() || !leftBehind.isEmpty() || output.indexDiffers();
     }
 
-    /** @param mend the command that writes the folder */
-    String report(String mend) throws IOException {
+    /** @param fixHint the command that updates the folder */
+    String report(String fixHint) throws IOException {
         StringBuilder files = new StringBuilder();
         int missing = 0;
         int changed = 0;
@@ -57,25 +57,25 @@ final class Staleness {
             }
         }
         for (String name : leftBehind) {
-            files.append("\nextra    ").append(name).append("  (written for a stack that is gone)\n");
+            files.append("\nextra    ").append(name).append("  (generated for a removed stack)\n");
         }
         for (String name : foreign) {
             files.append("\nextra    ")
                     .append(name)
-                    .append("  (not made from a stack, and whoever applies the folder applies it too)\n");
+                    .append("  (not generated from a stack; applying the folder applies it too)\n");
         }
         if (!foreign.isEmpty()) {
             files.append("  fix: ").append(output.mendForeign(foreign)).append('\n');
         }
         if (files.isEmpty()) {
-            files.append("\nchanged  ").append(Index.FILE).append("  (the list of the files)\n");
+            files.append("\nchanged  ").append(Index.FILE).append("  (the list of generated files)\n");
         }
         StringJoiner counts = new StringJoiner(", ");
         counts.add(missing + " missing");
         counts.add(changed + " changed");
         counts.add(leftBehind.size() + foreign.size() + " extra");
         return folder.path() + " does not match the stacks: " + counts + "\n" + files
-                + (isMendedByWriting() ? "\nfix: " + mend : "");
+                + (isMendedByWriting() ? "\nfix: " + fixHint : "");
     }
 
     private static String text(byte[] bytes) {

@@ -8,17 +8,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the environments of a project show when each is known in full. */
+/** Runs the checks that need all stacks of an environment. */
 final class WholeEnvironments {
     private final Map<String, List<Links>> links = new LinkedHashMap<>();
     private boolean areAll;
 
-    /** @param areAll whether no environment of the project is left out */
+    /** @param areAll whether all environments of the project are included */
     WholeEnvironments(boolean areAll) {
         this.areAll = areAll;
     }
 
-    /** @param sound those of its stacks that have no errors: where one has, nobody knows which Services there will be */
+    /** @param sound the links of the stacks without errors; if a stack has errors, the environment's Services are unknown */
     void add(String name, PlannedEnvironment environment, List<Links> sound) {
         if (environment.errors().isEmpty()
                 && sound.size() == environment.stacks().size()) {
@@ -28,7 +28,7 @@ final class WholeEnvironments {
         }
     }
 
-    /** Adds what only shows now, in place of findings that say less of the same mistake. */
+    /** Adds these checks' findings, which replace less specific findings about the same mistake. */
     void check(Findings errors, Remarks remarks) {
         for (Finding finding : Environments.check(links, areAll)) {
             errors.remove(finding.rule().replaced());

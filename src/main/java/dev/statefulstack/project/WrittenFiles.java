@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which manifests of a folder were written for which environment. Others in the folder are the user's own. */
+/** Groups the generated manifests of a folder by environment. */
 public final class WrittenFiles {
     /** The file in the folder that lists them. */
     public static final String LIST = Index.FILE;
@@ -14,11 +14,11 @@ public final class WrittenFiles {
     private WrittenFiles() {}
 
     /**
-     * The manifests by environment, without those for Kustomize.
+     * Returns the manifests by environment, without Kustomizations.
      *
      * @param list the text of {@link #LIST}
-     * @param environments the project's; a file belongs to the one with the deepest folder. Those of an environment that
-     *     is gone come last, under the name of their folder
+     * @param environments the project's; a file belongs to the one with the deepest folder. The files of a removed
+     *     environment are last, under the name of their folder
      */
     public static Map<String, List<String>> byEnvironment(String list, Collection<String> environments) {
         Map<String, List<String>> files = new LinkedHashMap<>();

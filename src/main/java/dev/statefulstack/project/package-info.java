@@ -1,4 +1,4 @@
-/** A platform repository: its stacks, and the folder of manifests that they give. */
+/** A platform repository: its stacks, and the folder of manifests generated from them. */
 @NullMarked
 package dev.statefulstack.project;
 

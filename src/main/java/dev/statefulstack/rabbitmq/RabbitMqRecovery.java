@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes the survivor the only member of Khepri and of its quorum queues. The bootstrap gate then lets the empty nodes join, and the
+ * Makes the survivor the only member of Khepri and of its quorum queues. The bootstrap gate then admits the empty nodes, and the
  * queues grow again. Source: rabbitmq/rabbitmq-server rabbit_khepri.erl, rabbit_quorum_queue.erl.
  */
 final class RabbitMqRecovery {
@@ -55,7 +55,7 @@ final class RabbitMqRecovery {
     private void grow() {
         for (String other : loss.survivors().subList(1, loss.survivors().size())) {
             commands.add(
-                    "# " + other + " is outside the cluster now. Save its classic queues, then replace its volume.");
+                    "# " + other + " is no longer a cluster member. Back up its classic queues, then replace its volume.");
         }
         for (String pod : loss.empty()) {
             commands.add(Kubectl.call(set.document(), "wait", "pod/" + pod, "--for=condition=Ready", "--timeout=15m"));

@@ -24,16 +24,16 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** What users' code is compiled against: where this library and its dependencies came from. */
+/** The class path that user code is compiled against: this library and its dependencies. */
 public final class ClassPath {
-    /** Folders with more files are not looked through. */
+    /** Folders with more files are not fingerprinted. */
     private static final int MOST_FILES = 10_000;
 
     private ClassPath() {}
 
     /** In the form of the option {@code --class-path}. */
     static String ofThisLibrary() {
-        // Under exec:java the system's class path holds Maven and nothing else.
+        // Under exec:java, the system class path contains only Maven.
         if (!(ClassPath.class.getClassLoader() instanceof URLClassLoader loader)) {
             return System.getProperty("java.class.path");
         }
@@ -61,7 +61,7 @@ public final class ClassPath {
     /**
      * Compiles a class that is known to be correct.
      *
-     * @param folder gets the class
+     * @param folder receives the class file
      * @throws Problem if this Java has no compiler
      */
     public static void compile(String name, String source, Path folder) throws Problem, IOException {
@@ -71,11 +71,11 @@ public final class ClassPath {
                     "there is no compiler in " + System.getProperty("java.home") + "\n  fix: run this with a JDK");
         }
         Path file = Files.writeString(folder.resolve(name + ".java"), source);
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         int exitCode = compiler.run(
                 null,
-                said,
-                said,
+                output,
+                output,
                 "-proc:none",
                 "-encoding",
                 "UTF-8",
@@ -85,16 +85,16 @@ public final class ClassPath {
                 folder.toString(),
                 file.toString());
         if (exitCode != 0) {
-            throw new IllegalStateException(name + " does not compile: " + said.toString(StandardCharsets.UTF_8));
+            throw new IllegalStateException(name + " does not compile: " + output.toString(StandardCharsets.UTF_8));
         }
     }
 
     /**
-     * A text that changes with what can be compiled against: a line with the path, the size and the time of each jar and of
-     * each class in folders.
+     * Returns a fingerprint of the class path: one line with the path, size and modification time of each jar and class
+     * file.
      *
-     * @return null where not all of it is known: the path names a jar whose manifest names the others, or a folder is too
-     *     large, such as a home directory that an empty entry stands for
+     * @return null if it would be incomplete: a jar's manifest lists the other jars, or a folder is too large, such as a home
+     *     directory that an empty entry refers to
      */
     static @Nullable String fingerprint() {
         CodeSource source = ClassPath.class.getProtectionDomain().getCodeSource();
@@ -128,7 +128,7 @@ public final class ClassPath {
                 if (++visited > MOST_FILES) {
                     throw new IOException("too many files in " + entry);
                 }
-                // Other files of a folder are nothing to the compiler, and change while a script runs.
+                // Other files do not affect the compiler, and may change while a script runs.
                 if (file.equals(entry) || file.toString().endsWith(".class")) {
                     files.add(file + " " + attributes.size() + " "
                             + attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS));
@@ -142,7 +142,7 @@ public final class ClassPath {
                 return FileVisitResult.CONTINUE;
             }
         });
-        // The order of a folder is nobody's.
+        // Directory order is unspecified.
         files.sort(null);
         return files;
     }

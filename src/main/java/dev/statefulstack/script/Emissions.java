@@ -4,7 +4,7 @@ import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackGroup;
 import java.util.List;
 
-/** Collects what a script emits until it has ended. */
+/** Collects the stacks that a script emits. */
 final class Emissions implements Receiver {
     private final StackGroup group = new StackGroup();
     private final Evaluation script;

@@ -1,6 +1,6 @@
 package dev.statefulstack.script;
 
-/** A script on its way from the first statement to the last. */
+/** One run of a script. */
 interface Evaluation {
     /**
      * Runs the script, to its end or to the first statement that fails.
@@ -9,6 +9,6 @@ interface Evaluation {
      */
     void run() throws Problem;
 
-    /** The line of the statement that runs. */
+    /** The line of the current statement. */
     String line();
 }

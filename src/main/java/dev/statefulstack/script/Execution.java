@@ -8,26 +8,26 @@ import jdk.jshell.spi.SPIResolutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of the classes that jshell compiles, and of its calls into them. In this JVM and not in one of its own,
- * which would have other copies of our classes.
+ * Loads and invokes the classes that jshell compiles. It runs in this JVM, because a separate JVM would have different
+ * copies of the library's classes.
  *
- * <p>jshell's own control for that takes a thread for each statement, sets the whole JVM's handler for exceptions, and from
- * JDK 22 on rewrites each class so that somebody at a prompt can stop it.
+ * <p>jshell's local execution control starts a thread per statement and replaces the JVM's uncaught exception handler. Since
+ * JDK 22 it also instruments every class so that an interactive user can stop it.
  */
 abstract class Execution implements ExecutionControl, ExecutionControlProvider {
-    /** The call for which a class was not loaded, such as {@code System.exit}; null where there was none. */
+    /** The forbidden call, such as {@code System.exit}, that prevented a class from loading; or null. */
     abstract @Nullable String refused();
 
-    /** What jshell tells of what a statement throws. */
+    /** Wraps a statement's exception for jshell. */
     static RunException thrown(Throwable thrown) {
         if (thrown instanceof SPIResolutionException unresolved) {
             return new ResolutionException(unresolved.id(), unresolved.getStackTrace());
         }
-        UserException told =
+        UserException wrapped =
                 new UserException(thrown.getMessage(), thrown.getClass().getName(), thrown.getStackTrace());
         Throwable cause = thrown.getCause();
-        told.initCause(cause == null ? null : thrown(cause));
-        return told;
+        wrapped.initCause(cause == null ? null : thrown(cause));
+        return wrapped;
     }
 
     @Override
@@ -40,13 +40,13 @@ abstract class Execution implements ExecutionControl, ExecutionControlProvider {
         return this;
     }
 
-    /** jshell makes a class with another name then. */
+    /** jshell falls back to a class with a new name. */
     @Override
     public final void redefine(ClassBytecodes[] classes) throws NotImplementedException {
         throw new NotImplementedException("redefine");
     }
 
-    /** Everything is there already, in the parent. */
+    /** The parent class loader already has the whole class path. */
     @Override
     public final void addToClasspath(String path) {}
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds calls that end the JVM in a compiled class, before it is loaded. Scripts run in the JVM of Maven or of a test,
- * and an exit code 0 of their own would hide that nothing was written.
+ * Finds calls that exit the JVM in a compiled class, before it is loaded. Scripts run in the JVM of Maven or of a test,
+ * and an exit code 0 from a script would hide that nothing was written.
  *
  * <p>Looks at the constant pool, which names every method that the class calls or refers to (JVMS 4.4).
  */
@@ -29,7 +29,7 @@ final class ExitCalls {
 
     private final ByteBuffer bytes;
 
-    /** Where the content of each constant begins, behind its tag. */
+    /** The offset of each constant's content, after its tag. */
     private final int[] starts;
 
     private ExitCalls(byte[] classFile) {
@@ -38,7 +38,7 @@ final class ExitCalls {
         starts = new int[unsigned(bytes.getShort())];
     }
 
-    /** {@code System.exit} or the like, or null where the class calls nothing of that kind. */
+    /** Returns the name of a call that exits the JVM, such as {@code System.exit}, or null. */
     static @Nullable String in(byte[] classFile) {
         return new ExitCalls(classFile).find();
     }

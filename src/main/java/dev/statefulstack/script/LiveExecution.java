@@ -32,7 +32,7 @@ final class LiveExecution extends Execution {
         }
     }
 
-    /** The value is nothing that anybody looks at. */
+    /** The return value is unused. */
     @Override
     public String invoke(String className, String method) throws RunException {
         recording.add(new Recording.Call(className, method));

@@ -9,16 +9,16 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a user probably meant by a call of a stack that the compiler refuses. */
+/** Suggests a correction for a call that does not compile. */
 final class Meant {
     private static final Pattern METHOD = Pattern.compile("symbol: +method (\\w+)\\(");
 
     private Meant() {}
 
-    /** A line to put below the compiler's message; empty where nothing is known. */
+    /** Returns a line to append to the compiler's message, or an empty string. */
     static String by(String message) {
         if (message.startsWith("no suitable method found for emit(java.lang.String)")) {
-            return "\n  fix: leave out .yaml(): emit takes the stack itself";
+            return "\n  fix: remove .yaml(): emit takes the stack itself";
         }
         Matcher method = METHOD.matcher(message);
         int location = message.indexOf("location:");
@@ -29,7 +29,7 @@ final class Meant {
         return nearest.isEmpty() ? "" : "\n  did you mean " + nearest + "?";
     }
 
-    /** The names of the methods of the stacks' type that the text names. */
+    /** The method names of the stack type that the compiler's location mentions. */
     private static Set<String> methods(String location) {
         Set<String> names = new TreeSet<>();
         for (Class<?> type : types()) {
@@ -44,13 +44,13 @@ final class Meant {
         return names;
     }
 
-    /** Where stacks begin, and the stacks. */
+    /** The factory class and the stack types that it returns. */
     private static List<Class<?>> types() {
         List<Class<?>> types = new ArrayList<>();
         try {
-            Class<?> beginning = Class.forName("dev.statefulstack.StatefulStack");
-            types.add(beginning);
-            for (Method method : beginning.getMethods()) {
+            Class<?> factory = Class.forName("dev.statefulstack.StatefulStack");
+            types.add(factory);
+            for (Method method : factory.getMethods()) {
                 types.add(method.getReturnType());
             }
         } catch (ClassNotFoundException e) {

@@ -17,11 +17,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A folder of small files that nobody but this user can write, nor replace by way of a folder above. Whoever could would
- * run code as this user: root with another one's home directory, for example, as sudo leaves it.
+ * A folder of small files that only the current user can write, or replace through a parent folder. Anyone else with write
+ * access could run code as this user. That happens, for example, when sudo runs root with another user's home directory.
  *
- * <p>Holds up to a bound; the oldest files make room. Several processes may use it at once: a file is there as a whole or
- * not at all.
+ * <p>The size is bounded, and the oldest files are evicted. Writes are atomic, so several processes may use it at once.
  */
 final class PrivateFolder {
     private static final int MOST_BYTES_OF_FILE = 4 << 20;
@@ -32,7 +31,7 @@ final class PrivateFolder {
 
     private static final long ROOT = 0;
 
-    /** Mode bits of stat(2): writing by the group and by others, and a folder whose files only their owners rename. */
+    /** Mode bits of stat(2): write permission for group and others, and the sticky bit. */
     private static final int WRITABLE_BY_OTHERS = 0022;
 
     private static final int STICKY = 01000;
@@ -46,13 +45,13 @@ final class PrivateFolder {
     /**
      * The content of a file.
      *
-     * @throws IOException if there is none, or it may be somebody else's
+     * @throws IOException if the file does not exist, or another user could have written it
      */
     byte[] read(String name) throws IOException {
         Path file = folder.resolve(name);
         refuseStrangers();
         if (!isOurs(file) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException(file + " is not this user's own");
+            throw new IOException(file + " is not private to this user");
         }
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             return in.readNBytes(MOST_BYTES_OF_FILE);
@@ -60,9 +59,9 @@ final class PrivateFolder {
     }
 
     /**
-     * Writes a file; one that is too large is left out.
+     * Writes a file, unless it is too large.
      *
-     * @throws IOException if that cannot be done, or the folder may be somebody else's
+     * @throws IOException if writing fails, or another user can write to the folder
      */
     void write(String name, byte[] bytes) throws IOException {
         if (bytes.length >= MOST_BYTES_OF_FILE) {
@@ -94,9 +93,9 @@ final class PrivateFolder {
         while (there != null && !Files.exists(there)) {
             there = there.getParent();
         }
-        // Root leaves nothing in another one's home directory.
+        // Root must not create files in another user's home directory.
         if (there == null || !isOurs(there.toRealPath())) {
-            throw new IOException(there + " is not this user's own");
+            throw new IOException(there + " is not private to this user");
         }
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -104,11 +103,11 @@ final class PrivateFolder {
 
     private void refuseStrangers() throws IOException {
         if (!folder.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            throw new IOException("this system does not show who can write to a folder");
+            throw new IOException("this file system has no Unix permissions");
         }
         Path real = folder.toRealPath();
         if (!isOurs(real)) {
-            throw new IOException(real + " is not this user's own");
+            throw new IOException(real + " is not private to this user");
         }
         for (Path above = real.getParent(); above != null; above = above.getParent()) {
             Map<String, Object> attributes = attributes(above);
@@ -158,7 +157,7 @@ final class PrivateFolder {
                         bytes += kept.attributes.size();
                     }
                 } catch (NoSuchFileException e) {
-                    // Another process made room.
+                    // Another process evicted it.
                 }
             }
         }

@@ -1,6 +1,6 @@
 package dev.statefulstack.script;
 
-/** Why a command gives nothing; the message is ready to be shown. */
+/** A command's failure, with a message for the user and an exit code. */
 public final class Problem extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -11,12 +11,12 @@ public final class Problem extends Exception {
         this.exitCode = exitCode;
     }
 
-    /** What the command looked at is wrong: a script, a stack, a folder that is not up to date. */
+    /** Exit code 1: a script or stack has errors, or a folder is out of date. */
     public static Problem wrong(String message) {
         return new Problem(1, message);
     }
 
-    /** There is nothing that could be judged: a file that is not there, a class that cannot be loaded. */
+    /** Exit code 2: the input cannot be read, such as a missing file or a class that cannot be loaded. */
     public static Problem unreadable(String message) {
         return new Problem(2, message);
     }

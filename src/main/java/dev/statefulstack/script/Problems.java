@@ -16,12 +16,12 @@ import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
 import jdk.jshell.UnresolvedReferenceException;
 
-/** Says what is wrong with a script's statements, at the script's lines. */
+/** Builds the error messages for a script's statements, with their line numbers. */
 final class Problems {
     private final Script script;
     private final JShell jshell;
 
-    /** Where the snippets of the script begin, by their ids. */
+    /** The offset of each snippet in the script, by snippet id. */
     private final Map<String, Integer> starts = new HashMap<>();
 
     Problems(Script script, JShell jshell) {
@@ -37,40 +37,40 @@ final class Problems {
         String line = script.text().substring(start).lines().findFirst().orElse("");
         return Problem.wrong(
                 script.line(start) + ": " + Redactor.text(line.strip()) + " is a command of the jshell tool"
-                        + "\n  why: run evaluates Java, and only a final /exit is passed over"
+                        + "\n  why: run evaluates only Java, and skips only a final /exit"
                         + "\n  fix: remove the line"
                         + (line.startsWith("/exit") ? ", or everything after it" : ""));
     }
 
     String dropped(int start) {
         return script.line(start) + ": warning: nothing uses the stack that this statement returns"
-                + "\n  why: each call returns a changed copy, and leaves the stack that it is called on as it is"
+                + "\n  why: stacks are immutable, so each call returns a modified copy"
                 + "\n  fix: assign it to a variable, or pass it to emit(...)";
     }
 
     Problem unfinished(int start) {
         return Problem.wrong(
-                script.column(start) + ": error: the comment that begins here does not end\n" + script.excerpt(start));
+                script.column(start) + ": error: unclosed comment\n" + script.excerpt(start));
     }
 
     Problem exit(int start, String call) {
         return Problem.wrong(script.line(start) + ": this statement calls " + call
-                + "\n  why: it would end the JVM that runs the script, Maven's for example, before anything is written"
+                + "\n  why: it would exit the JVM that runs the script, such as Maven's, before anything is written"
                 + "\n  fix: throw new IllegalStateException(\"...\") to fail");
     }
 
     Problem rejected(Snippet snippet, int start) {
         StringJoiner errors = new StringJoiner("\n");
-        errors.setEmptyValue(script.line(start) + ": jshell refuses this statement, and does not say why");
+        errors.setEmptyValue(script.line(start) + ": jshell rejects this statement without a diagnostic");
         jshell.diagnostics(snippet)
                 .filter(Diag::isError)
                 .forEach(error -> errors.add(diagnostic("error", error, start)));
         return Problem.wrong(errors.toString());
     }
 
-    /** As javac writes it, without the class that jshell puts around the statement. */
+    /** Formats a diagnostic like javac, without jshell's wrapper class. */
     String diagnostic(String severity, Diag diagnostic, int start) {
-        // There is none for errors that are about a class as a whole.
+        // Errors about a whole class have no position.
         int position = (int) Math.max(0, diagnostic.getPosition());
         int offset = Math.min(start + position, script.text().stripTrailing().length());
         List<String> message = Redactor.ofText(script.text())
@@ -134,7 +134,7 @@ final class Problems {
                 .append(snippet.name())
                 .append(snippet instanceof MethodSnippet ? "()" : "");
         if (missing.length() > 0) {
-            text.append(" refers to what the script does not define: ").append(missing);
+            text.append(" refers to undefined symbols: ").append(missing);
         } else {
             text.append(" cannot be used");
         }
@@ -162,7 +162,7 @@ final class Problems {
         return script.line(start);
     }
 
-    /** Where the statement began, unless that was said already. */
+    /** The statement's first line, unless the message already names it. */
     private String statement(JShellException thrown, int start) {
         String line = script.line(start);
         return place(thrown, start).equals(line) ? "" : "\n  in the statement at " + line;

@@ -3,7 +3,7 @@ package dev.statefulstack.script;
 import dev.statefulstack.stack.AnyStack;
 import java.util.List;
 
-/** Gets what is emitted. */
+/** Receives emitted stacks. */
 interface Receiver {
     void take(List<AnyStack> stacks);
 }

@@ -12,27 +12,26 @@ import java.util.List;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/** What a script did: the classes that its statements were compiled to, and the calls into them. */
+/** A record of a script's run: the classes that its statements compiled to, and the calls into them. */
 final class Recording {
-    /** "SSR" and the version of the form. */
+    /** "SSR" and the format version. */
     private static final int MAGIC = 0x53535201;
 
     private static final int CHECKSUM_BYTES = Long.BYTES;
 
-    /** Something that happened. */
     interface Step {}
 
-    /** @param start where in the script the statement begins that is next */
+    /** @param start the offset of the next statement in the script */
     record Statement(int start) implements Step {}
 
-    /** A class, known under its name from here on. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    /** A class was loaded. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Load(String name, byte[] bytes) implements Step {}
 
     /** A static method without parameters was called. */
     record Call(String className, String method) implements Step {}
 
-    /** The compiler said something. */
+    /** The compiler printed a warning. */
     record Warning(String text) implements Step {}
 
     private final List<Step> steps = new ArrayList<>();
@@ -46,9 +45,9 @@ final class Recording {
     }
 
     /**
-     * As bytes that are read again by {@link #read}.
+     * Serializes the recording for {@link #read}.
      *
-     * @param key what the recording is valid for
+     * @param key the cache key
      */
     byte[] write(byte[] key) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -77,7 +76,7 @@ final class Recording {
         return bytes.toByteArray();
     }
 
-    /** The recording; null where the bytes are none, are damaged, or are valid for something else. */
+    /** Returns null if the bytes are not a recording, are corrupt, or have another cache key. */
     static @Nullable Recording read(byte[] bytes, byte[] key) {
         int length = bytes.length - CHECKSUM_BYTES;
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {

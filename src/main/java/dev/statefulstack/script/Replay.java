@@ -2,7 +2,7 @@ package dev.statefulstack.script;
 
 import java.io.PrintStream;
 
-/** Does again what a script did when it was last compiled. */
+/** Runs a script from its cached recording, without compiling it. */
 final class Replay implements Evaluation {
     private final Script script;
     private final Recording recording;
@@ -10,7 +10,7 @@ final class Replay implements Evaluation {
     private final ScriptClasses classes = new ScriptClasses();
     private volatile int running;
 
-    /** @param warnings gets those that the compiler had */
+    /** @param warnings receives the recorded compiler warnings */
     Replay(Script script, Recording recording, PrintStream warnings) {
         this.script = script;
         this.recording = recording;
@@ -46,7 +46,7 @@ final class Replay implements Evaluation {
         }
     }
 
-    /** In the words of the run that compiles. No statement runs a second time. */
+    /** Builds the same error message as an uncached run. No statement runs a second time. */
     private Problem explain(int callsBefore, Throwable failure) {
         try (Session session =
                 new Session(script, warning -> {}, new ToldExecution(callsBefore, failure), new Recording())) {

@@ -9,17 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** A script's text, and how its places are shown. */
+/** A script's text, and the formatting of locations in it. */
 record Script(String file, String text) {
     private static final String EXIT = "/exit";
 
-    /** A final {@code /exit} is left out. */
+    /** Removes a final {@code /exit}. */
     static Script of(String file, String text) {
         String whole = text + "\n";
         return new Script(file, whole.substring(0, end(whole)));
     }
 
-    /** Before a last {@code /exit}, which the jshell tool needs to come back to the shell; blanks and comments may follow. */
+    /** The offset of a final {@code /exit}, which the jshell tool needs to quit. Whitespace and comments may follow it. */
     private static int end(String text) {
         for (int end = text.length(); end > 0; ) {
             int begin = text.lastIndexOf('\n', end - 2) + 1;
@@ -36,13 +36,13 @@ record Script(String file, String text) {
         return text.length();
     }
 
-    /** @throws Problem if there is no such file, or it is no text in UTF-8 */
+    /** @throws Problem if the file does not exist, or is not UTF-8 text */
     static Script read(String file) throws Problem {
         byte[] bytes;
         try {
             Path path = FileNames.path(file);
             if (Files.isDirectory(path)) {
-                throw Problem.unreadable(file + ": this is a directory; name one script in it");
+                throw Problem.unreadable(file + ": this is a directory; specify one script in it");
             }
             if (Files.notExists(path)) {
                 throw Problem.unreadable(file + ": there is no such file; paths are relative to "
@@ -61,7 +61,7 @@ record Script(String file, String text) {
         return of(file, read.text());
     }
 
-    /** The next place from here that holds neither blanks nor a comment; the text's length where there is none. */
+    /** The next offset that is neither whitespace nor a comment, or the text's length. */
     int skipBlank(int from) {
         int at = from;
         while (at < text.length()) {
@@ -93,7 +93,7 @@ record Script(String file, String text) {
         return line(offset) + ":" + (offset - lineStart(offset) + 1);
     }
 
-    /** The source line without its secrets, and a mark under the place. */
+    /** The redacted source line, with a caret under the offset. */
     String excerpt(int offset) {
         int start = lineStart(offset);
         RedactedSource source = new RedactedSource(text, Redactor.ofText(text));

@@ -10,20 +10,20 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What scripts were compiled to, so that one that has not changed starts no compiler.
+ * Caches compiled scripts, so that an unchanged script does not start the compiler.
  *
- * <p>A script whose every statement went well is recorded with all that decides what it is compiled to: its text, the files
- * of the class path and the JDK. Recordings whose folder others could write are never used, nor those on file systems
- * without owners and modes. Whatever is wrong with the cache, scripts are compiled as if there were none.
+ * <p>A successful run is recorded under a key of everything that affects compilation: the script's text, the class path
+ * and the JDK. The cache is not used if other users can write to its folder, or the file system has no Unix permissions.
+ * After any cache error, the script is compiled normally.
  */
 public final class ScriptCache {
     /** The folder, or {@link #OFF}. */
     public static final String VARIABLE = "STATEFULSTACK_CACHE";
 
-    /** In place of a folder: there is no cache. */
+    /** The value that disables the cache. */
     public static final String OFF = "off";
 
-    /** Below the folder, because only a folder of its own is emptied when it grows too large. */
+    /** A dedicated subfolder, so that eviction never deletes other files. */
     private static final String SCRIPTS = "scripts";
 
     private final @Nullable PrivateFolder folder;
@@ -32,18 +32,18 @@ public final class ScriptCache {
         this.folder = folder;
     }
 
-    /** Remembers nothing. */
+    /** A disabled cache. */
     public static ScriptCache none() {
         return new ScriptCache(null);
     }
 
-    /** In a folder, which is made when something is to be kept. */
+    /** A cache in this folder, which is created on the first write. */
     public static ScriptCache in(Path folder) {
         return new ScriptCache(new PrivateFolder(folder.resolve(SCRIPTS)));
     }
 
     /**
-     * This user's: the folder that {@link #VARIABLE} names; else {@code statefulstack} below {@code $XDG_CACHE_HOME}
+     * The current user's cache: the folder in {@link #VARIABLE}; else {@code statefulstack} below {@code $XDG_CACHE_HOME}
      * where that is set, {@code ~/Library/Caches} on macOS and {@code ~/.cache} elsewhere.
      */
     public static ScriptCache ofUser() {
@@ -73,7 +73,7 @@ public final class ScriptCache {
         return Path.of(System.getProperty("user.home"), isMac ? "Library/Caches" : ".cache");
     }
 
-    /** Where the recording of one script is, and what it must be valid for. */
+    /** One script's cache file and cache key. */
     final class Entry {
         private final String name;
         private final byte[] key;
@@ -83,7 +83,7 @@ public final class ScriptCache {
             this.key = key;
         }
 
-        /** What the script did last; null where it is not known. */
+        /** Returns the cached recording, or null on a cache miss. */
         @Nullable
         Recording find() {
             try {
@@ -99,7 +99,7 @@ public final class ScriptCache {
                     folder.write(name, recording.write(key));
                 }
             } catch (IOException e) {
-                // It is compiled the next time as well.
+                // The next run compiles the script again.
             }
         }
 
@@ -109,19 +109,19 @@ public final class ScriptCache {
                     folder.delete(name);
                 }
             } catch (IOException e) {
-                // It fails the next time as well, and says the same.
+                // The next run fails with the same message.
             }
         }
     }
 
-    /** Null where nothing is kept for the script. */
+    /** Returns null if the script cannot be cached. */
     @Nullable
     Entry entry(Script script) {
         String classPath = folder == null ? null : ClassPath.fingerprint();
         if (classPath == null) {
             return null;
         }
-        // A script that changes takes the place of what it was before.
+        // A changed script replaces its old entry.
         String place = FileNames.text(FileNames.path(script.file()).toAbsolutePath()) + "\n"
                 + script.file() + "\n"
                 + System.getProperty("java.home") + "\n"
@@ -135,7 +135,7 @@ public final class ScriptCache {
         return new Entry(name(place), key.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Two scripts that share a name only take turns, since keys are compared as a whole. */
+    /** A collision only causes cache misses, because the whole key is compared. */
     private static String name(String place) {
         CRC32 sum = new CRC32();
         sum.update(place.getBytes(StandardCharsets.UTF_8));

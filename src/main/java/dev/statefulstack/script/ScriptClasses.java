@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The classes that a script's statements were compiled to, as children of the loader that has this library.
+ * Loads a script's compiled classes. Its parent is this library's class loader.
  *
- * <p>jshell's own loader has the system's as its parent. Under Maven that one lacks this library, and a class path given
- * to jshell would load a second copy of it, whose {@code emit} nobody listens to.
+ * <p>The parent of jshell's loader is the system class loader, which lacks this library under Maven. A class path given
+ * to jshell would load a second copy of the library, whose {@code emit} has no receiver.
  */
 final class ScriptClasses extends ClassLoader {
     private final Map<String, byte[]> made = new ConcurrentHashMap<>();
@@ -18,7 +18,7 @@ final class ScriptClasses extends ClassLoader {
         super("script", ScriptClasses.class.getClassLoader());
     }
 
-    /** Adds a class, which is defined when it is first asked for. */
+    /** Adds a class, which is defined on first use. */
     void add(String name, byte[] bytes) {
         made.put(name, bytes);
     }
@@ -38,7 +38,7 @@ final class ScriptClasses extends ClassLoader {
         }
     }
 
-    /** The script's own first: to look for them in the parent's jars takes as long as to define them all. */
+    /** Child-first, because searching the parent's jars takes as long as defining all the script's classes. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {

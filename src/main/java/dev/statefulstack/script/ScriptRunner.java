@@ -16,10 +16,10 @@ public final class ScriptRunner {
     /** The documents were written. */
     public static final int GOOD = 0;
 
-    /** The script or its stacks are wrong, or it emits none. */
+    /** The script or its stacks have errors, or it emits no stack. */
     public static final int WRONG = 1;
 
-    /** There is no script that could be read. */
+    /** The script cannot be read. */
     public static final int UNREADABLE = 2;
 
     private final Utf8Stream out;
@@ -32,9 +32,9 @@ public final class ScriptRunner {
     }
 
     /**
-     * @param out gets the documents and nothing else
-     * @param err gets everything else: findings, errors, and what the script itself prints
-     * @param cache knows what scripts were compiled to
+     * @param out receives only the YAML documents
+     * @param err receives findings, errors and the script's own output
+     * @param cache the cache of compiled scripts
      */
     public ScriptRunner(PrintStream out, PrintStream err, ScriptCache cache) {
         this.out = Utf8Stream.to(out);
@@ -43,7 +43,7 @@ public final class ScriptRunner {
     }
 
     /**
-     * Runs a script in this JVM. The documents are written when it has ended and nothing is wrong; else nothing is.
+     * Runs a script in this JVM. The documents are written only after it has finished without errors.
      *
      * <p>While it runs, {@code System.out} is {@code err}, so only one script can run at a time; others wait.
      *
@@ -56,7 +56,7 @@ public final class ScriptRunner {
             List<Finding> remarks = new ArrayList<>(emitted.remarks());
             remarks.addAll(emitted.references());
             for (Finding remark : remarks) {
-                // Errors are said by what they stop.
+                // Errors are reported by the exception below.
                 if (remark.severity() != Severity.ERROR) {
                     err.println(Printable.text(String.valueOf(remark)));
                 }
@@ -75,19 +75,19 @@ public final class ScriptRunner {
     }
 
     /**
-     * Runs a script in this JVM, for those who write its stacks elsewhere. See {@link #run}.
+     * Runs a script in this JVM, and returns its stacks without writing them. See {@link #run}.
      *
-     * @return what it emits, at least one stack, errors included
+     * @return at least one stack; stacks with errors are included
      * @throws Problem if there is no such script, a statement fails, or it emits nothing
      */
     public StackGroup stacks(String file) throws Problem {
         Script script = Script.read(file);
         if (file.endsWith(".yaml") || file.endsWith(".yml")) {
-            throw Problem.unreadable(file + ": these are manifests or values, and run takes a script in Java"
-                    + "\n  fix: lint " + file + " checks manifests, and import " + file + " makes a script of them");
+            throw Problem.unreadable(file + ": this is a YAML file, but run takes a jshell script"
+                    + "\n  fix: lint " + file + " checks manifests, and import " + file + " converts them to a script");
         }
-        // ExitCalls does not see all ways to end the JVM, such as a library's.
-        String ended = script.file() + ": the JVM was ended while the script ran, nothing was written";
+        // ExitCalls cannot detect every exit, such as one inside a library.
+        String ended = script.file() + ": the JVM exited while the script was running; nothing was written";
         return UserCode.run(err, ended, new UserCode.Action<StackGroup, Problem>() {
             @Override
             public StackGroup run() throws Problem {
@@ -118,7 +118,7 @@ public final class ScriptRunner {
         try {
             return stacks(script, run(new Replay(script, known, err)));
         } catch (Problem e) {
-            // Most scripts fail for a reason of their own, but one whose recording does not fit must not fail for good.
+            // Usually the script is at fault, but a bad recording must not make it fail forever.
             if (entry != null) {
                 entry.forget();
             }
@@ -150,7 +150,7 @@ public final class ScriptRunner {
             throw Problem.wrong(script.file() + ": the script emits no stack, so there is nothing to write"
                     + (script.file().endsWith(".java")
                             ? "\n  why: it only declares a class"
-                                    + "\n  fix: start the class itself, with jbang for example, or write a script such as kafka.jsh"
+                                    + "\n  fix: run the class directly, for example with jbang, or write a script such as kafka.jsh"
                             : "\n  fix: emit(StatefulStack.kafka(\"kafka\").namespace(\"production\"));"));
         }
         return emissions.group();

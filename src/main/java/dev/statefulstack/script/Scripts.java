@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.function.Supplier;
 
 /**
- * What scripts import statically.
+ * The {@code emit} methods, which scripts import statically.
  *
  * <pre>
  * {@code emit(
@@ -21,10 +21,9 @@ import java.util.function.Supplier;
  * );
  * }</pre>
  *
- * <p>Under {@code dev.statefulstack.Main run} the stacks of all calls are checked together and written once the script
- * has ended well. Elsewhere, in plain {@code jshell} and in a single-file program, each call checks its own stacks and
- * writes them to standard output at once, as UTF-8 whatever the locale; findings that are no errors go to standard
- * error.
+ * <p>Under {@code dev.statefulstack.Main run}, the stacks of all calls are checked together and written after the script
+ * succeeds. In plain {@code jshell} and in a single-file program, each call checks its own stacks and writes them to
+ * standard output immediately, always as UTF-8. Warnings and infos are written to standard error.
  */
 public final class Scripts {
     private static volatile Receiver receiver = new StandardOutput();
@@ -36,34 +35,34 @@ public final class Scripts {
         emit(Arrays.asList(stacks));
     }
 
-    /** Hands over the stacks of an environment, and its own objects. Its name counts for nothing here. See {@link #emit(Collection)}. */
+    /** Emits an environment's stacks and custom objects. Its name is ignored. See {@link #emit(Collection)}. */
     public static void emit(Environment environment) {
         emit(environment.stacks());
     }
 
-    /** For those who prefer {@code emit(() -> ...)}; the stack is asked for at once. See {@link #emit(Collection)}. */
+    /** Emits the stack from a supplier, which is called immediately. See {@link #emit(Collection)}. */
     public static void emit(Supplier<? extends AnyStack> stack) {
         emit(Collections.singletonList(stack.get()));
     }
 
     /**
-     * Hands over stacks that belong together.
+     * Emits stacks that are checked together.
      *
-     * @throws InvalidStackException if a stack has errors, or the stacks have when they are seen together; nothing of
-     *     this call is written then. Under {@code run} the script goes on, and the errors are reported at its end
+     * @throws InvalidStackException if a stack has errors, or the stacks conflict; this call then writes nothing. Under
+     *     {@code run} the script continues, and the errors are reported at its end
      * @throws NullPointerException if a stack is null
      * @see Manifests#of(Collection)
      */
     public static void emit(Collection<? extends AnyStack> stacks) {
         for (AnyStack stack : stacks) {
             if (stack == null) {
-                throw new NullPointerException("emit was given null where a stack belongs");
+                throw new NullPointerException("emit was given null instead of a stack");
             }
         }
         receiver.take(ConfigReaders.withCopies(stacks));
     }
 
-    /** Sends what is emitted to {@code next}, and returns who got it before. */
+    /** Sends emitted stacks to {@code next}, and returns the previous receiver. */
     static Receiver redirect(Receiver next) {
         Receiver before = receiver;
         receiver = next;

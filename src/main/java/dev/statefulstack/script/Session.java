@@ -16,7 +16,7 @@ import jdk.jshell.VarSnippet;
 
 /** Compiles one script and runs it, statement by statement. */
 final class Session implements Evaluation, AutoCloseable {
-    /** javac's code for "';' expected" and its like. */
+    /** javac's code for "';' expected" and similar errors. */
     private static final String EXPECTED = "compiler.err.expected";
 
     /** The type of a stack, with its package where the script does not import it. */
@@ -34,8 +34,8 @@ final class Session implements Evaluation, AutoCloseable {
     private volatile int running;
 
     /**
-     * @param warnings gets those of the compiler
-     * @param recording gets which statements ran, and the warnings
+     * @param warnings receives compiler warnings
+     * @param recording receives the executed statements and the warnings
      */
     Session(Script script, Consumer<String> warnings, Execution execution, Recording recording) {
         this.script = script;
@@ -99,23 +99,23 @@ final class Session implements Evaluation, AutoCloseable {
     private void startUp() throws Problem {
         for (String line : StartupImports.of(script.text())) {
             if (jshell.eval(line).get(0).status() != Snippet.Status.VALID) {
-                throw Problem.wrong("scripts cannot start, because the compiler refuses " + line
+                throw Problem.wrong("scripts cannot start, because the compiler rejects " + line
                         + "\n  the class path for scripts is " + ClassPath.ofThisLibrary()
-                        + "\n  fix: put statefulstack and everything that it depends on there");
+                        + "\n  fix: add statefulstack and all its dependencies to the class path");
             }
         }
     }
 
     /**
-     * Evaluates the first statement of the rest. The rest is looked at as a whole: a line that begins with a dot belongs
-     * to the statement before it, which would be complete without it.
+     * Evaluates the first statement of the remaining text. The whole text is analyzed, because a line that starts with a dot
+     * continues the previous statement, even if that one looks complete.
      *
      * @return its length
      */
     private int evaluate(int start, String rest) throws Problem {
         CompletionInfo first = analysis.analyzeCompletion(rest);
         boolean finished = first.source() != null;
-        // The compiler tells best what an unfinished statement misses.
+        // The compiler gives the best message for an unfinished statement.
         String source = finished ? first.source() : rest;
         int length = finished ? rest.length() - first.remaining().length() : rest.length();
         List<SnippetEvent> events = jshell.eval(source);
@@ -128,7 +128,7 @@ final class Session implements Evaluation, AutoCloseable {
             judge(event, start);
         }
         if (!finished && semicolon == 0) {
-            // The compiler takes the statements before a comment without an end, and jshell finds nothing complete.
+            // An unclosed comment: the compiler accepts the statements before it, but jshell finds no complete snippet.
             throw problems.unfinished(Math.max(start, script.text().lastIndexOf("/*")));
         }
         return length;
@@ -158,7 +158,7 @@ final class Session implements Evaluation, AutoCloseable {
         }
     }
 
-    /** jshell gives the result of an expression a name, such as $1, by which a later statement may ask for it. */
+    /** jshell names the result of an expression, such as $1, and a later statement may use that name. */
     private boolean isDroppedStack(VarSnippet result) {
         return result.subKind() == Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND
                 && STACK.matcher(result.typeName()).matches()
@@ -171,8 +171,8 @@ final class Session implements Evaluation, AutoCloseable {
     }
 
     /**
-     * Where a semicolon is missing at the end of a line; 0 where none is. The jshell tool reads by lines and forgives
-     * that, so scripts that work there come without.
+     * Returns the offset of a missing semicolon at the end of a line, or 0. The jshell tool reads line by line and accepts
+     * that, so scripts written for it may omit semicolons.
      */
     private int forgottenSemicolon(SnippetEvent event, String source) {
         if (event.status() != Snippet.Status.REJECTED) {

@@ -6,7 +6,7 @@ import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Manifests;
 import java.util.List;
 
-/** Writes what is emitted as one YAML stream, without anybody who runs the script. */
+/** Writes emitted stacks as one YAML stream when there is no {@link ScriptRunner}. */
 final class StandardOutput implements Receiver {
     private boolean begun;
 

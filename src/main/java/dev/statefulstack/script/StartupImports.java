@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The imports of the startup file that a script has a use for.
+ * Selects the imports of the startup file that a script needs.
  *
- * <p>jshell compiles each import by itself, and all of them took half of the time of a short script. What an import
- * brings can only be used by its name, so one of whose names none stands in the script is left out.
+ * <p>jshell compiles each import separately, and all of them took half the run time of a short script. An import is skipped
+ * if none of the names that it provides appears in the script.
  */
 final class StartupImports {
     private static final String STARTUP = "/dev/statefulstack/statefulstack.jsh";
@@ -27,7 +27,7 @@ final class StartupImports {
 
     private StartupImports() {}
 
-    /** As they stand in the file. */
+    /** Returns the needed import lines. */
     static List<String> of(String script) {
         Set<String> words = new TreeSet<>();
         Matcher word = WORD.matcher(script);

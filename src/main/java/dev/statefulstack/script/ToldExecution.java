@@ -3,14 +3,14 @@ package dev.statefulstack.script;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs nothing, because it has run already without jshell: at the call that failed, it tells jshell why, who knows which
- * lines of the script that was.
+ * Replays a failure of a cached run without executing anything. It throws the exception at the same call, so that jshell
+ * can map it to the script's lines.
  */
 final class ToldExecution extends Execution {
     private final Throwable failure;
     private int callsBefore;
 
-    /** @param callsBefore of those that went well */
+    /** @param callsBefore the number of calls that succeeded */
     ToldExecution(int callsBefore, Throwable failure) {
         this.callsBefore = callsBefore;
         this.failure = failure;

@@ -8,14 +8,13 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Keeps two things from users' code while it runs: standard output, where documents alone go, and an end of the JVM that
- * counts as a success.
+ * Runs user code with two guards: it cannot write to standard output, which is reserved for YAML, and it cannot exit the
+ * JVM with code 0.
  *
- * <p>Both belong to the whole JVM, so only one can be inside at a time; others wait. The lock belongs to the JVM as well:
- * of a class, each class loader has another.
+ * <p>Both guards affect the whole JVM, so only one caller runs at a time. The lock is a JVM-wide object, because a static
+ * lock would exist once per class loader.
  */
 public final class UserCode {
-    /** What runs inside. */
     @FunctionalInterface
     public interface Action<T, E extends Exception> {
         T run() throws E;
@@ -24,15 +23,15 @@ public final class UserCode {
     private UserCode() {}
 
     /**
-     * Runs with {@code System.out} being another stream, and {@code System.err} in UTF-8 like all that is printed.
+     * Runs the action with {@code System.out} redirected, and {@code System.err} in UTF-8.
      *
-     * @param ended said, on standard error, if the JVM ends meanwhile; its exit code is {@link ScriptRunner#WRONG} then
+     * @param ended printed to standard error if the JVM exits meanwhile; the exit code is then {@link ScriptRunner#WRONG}
      */
     public static <T, E extends Exception> T run(PrintStream out, String ended, Action<T, E> action) throws E {
         synchronized (Runtime.getRuntime()) {
             PrintStream before = System.out;
             PrintStream errBefore = System.err;
-            // All that Java has for this since the security manager went (JEP 411).
+            // A shutdown hook is the only option without the Security Manager (JEP 411).
             Thread guard = new Thread() {
                 @Override
                 public void run() {
@@ -53,11 +52,11 @@ public final class UserCode {
     }
 
     private static void end(String message) {
-        // Not through System.err, which may be a stream of Maven's that nobody reads any more.
+        // Bypasses System.err, which may be a Maven stream that is no longer read.
         try (FileOutputStream err = new FileOutputStream(FileDescriptor.err)) {
             err.write((message + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // Nobody is left who could be told.
+            // There is nowhere left to report this.
         } finally {
             Runtime.getRuntime().halt(ScriptRunner.WRONG);
         }

@@ -1,4 +1,4 @@
-/** Scripts: {@code emit} for those who write them, and the runner that evaluates them. */
+/** Scripts: {@code emit}, and the runner that evaluates them. */
 @NullMarked
 package dev.statefulstack.script;
 

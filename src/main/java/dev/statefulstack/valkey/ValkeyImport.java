@@ -58,7 +58,7 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
         input.replaceRelease(main.set(), main.label("instance"));
         if (main.isBitnami()) {
             calls.note(
-                    "the data: the new cluster replicates it. See the migration guide for Bitnami's charts");
+                    "the data: the new cluster replicates it. See \"Valkey and Redis\" in the migration guide");
             calls.note("the commands that the chart disables, FLUSHALL and FLUSHDB: call"
                     + " .config(\"rename-command\", \"FLUSHALL \\\"\\\"\") for each");
             calls.note("lines of commonConfiguration: add each with .config(key, value)");
