@@ -35,7 +35,7 @@ assert files('good/manifests') == ['.statefulstack', 'by-hand.yaml', 'eu/west/ka
 assert new File(basedir, 'good/manifests/.statefulstack').readLines().drop(1) ==
         ['# owner: it:good', 'eu/west/kafka.yaml', 'eu/west/west.yaml', 'kafka.production.yaml', 'kafka.test.yaml']
 assert log.contains('4 files, 4 written, 1 deleted')
-assert log.contains('by-hand.yaml is not made from a stack')
+assert log.contains('by-hand.yaml is not generated from a stack')
 assert log.contains('4 files, all up to date')
 assert files('good/target/objects/eu/west') == ['kafka/kafka-files.configmap.yaml', 'kafka/kafka-gate.configmap.yaml',
         'kafka/kafka-headless.service.yaml', 'kafka/kafka.service.yaml', 'kafka/kafka.statefulset.yaml',
@@ -58,8 +58,8 @@ assert files('stale/manifests') == ['.statefulstack', 'changed.yaml']
 assert new File(basedir, 'stale/manifests/changed.yaml').text == 'apiVersion: v1\nkind: Service\n'
 
 failed('check', 'extra', new File(basedir, 'extra/manifests').path)
-said('extra    gone.yaml  (written for a stack that is gone)')
-said('extra    by-hand.yaml  (not made from a stack, and whoever applies the folder applies it too)')
+said('extra    gone.yaml  (generated for a removed stack)')
+said('extra    by-hand.yaml  (not generated from a stack; applying the folder applies it too)')
 
 failed('check', 'wrong', '2 errors, nothing was written')
 said('error  kafka-two-voters  kafka: .replicas(2)  (Stacks.java:14 in staging)')

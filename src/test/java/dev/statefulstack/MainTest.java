@@ -59,7 +59,7 @@ class MainTest {
             delimiter = '|',
             value = {
                 "kafka.jsh                               | Did you mean: statefulstack run kafka.jsh?",
-                "run examples/ci/gitlab-ci.yml            | run takes a script in Java",
+                "run examples/ci/gitlab-ci.yml            | run takes a jshell script",
                 "generate --scripts missing --output new | --scripts: there is no missing",
                 "print --classes missing                 | --classes: there is no missing"
             })

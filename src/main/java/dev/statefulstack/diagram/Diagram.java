@@ -1,6 +1,5 @@
 package dev.statefulstack.diagram;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.diagram.Graph.Shape;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
@@ -166,7 +165,7 @@ public final class Diagram {
                             ? String.join(", ", names)
                             : workload.firstPod() + " to " + workload.name() + "-" + last);
         } else if (workload.isDeployment()) {
-            lines.add(Counts.of(pods, "pod"));
+            lines.add(pods == 1 ? "1 pod" : pods + " pods");
         }
         for (MapNode container : workload.containers()) {
             String image = Nodes.text(container, "image");

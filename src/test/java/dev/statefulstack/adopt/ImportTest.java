@@ -68,7 +68,7 @@ class ImportTest {
                 .isZero();
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains("\"ANSWER\", \"42\"")
-                .doesNotContain("not complete");
+                .doesNotContain("incomplete");
         assertThat(err.toString(StandardCharsets.UTF_8)).isEmpty();
     }
 
@@ -159,7 +159,7 @@ class ImportTest {
                                 .withoutMemberPasswords());
                         """)
                 .contains("// - min.insync.replicas=1, because the stack uses 2: ")
-                .doesNotContain("sasl", "In no stack");
+                .doesNotContain("sasl", "Not part of any stack");
     }
 
     @Test
@@ -395,7 +395,7 @@ class ImportTest {
                         .nodeSelector("disk", "fast")
                         .toleration("queue", Toleration.Effect.NO_SCHEDULE)
                         .label("app", "queue"));
-                // Not in the stack:
+                // Not converted:
                 """)
                 .contains(
                         "- envFrom: ",
@@ -637,7 +637,7 @@ class ImportTest {
     void theManifestsOfAStackComeBack(Path file) throws IOException {
         String yaml = Files.readString(file);
         String made = made(yaml);
-        if (!script(yaml).contains("// Not in the stack:")) {
+        if (!script(yaml).contains("// Not converted:")) {
             assertThat(made).isEqualTo(yaml);
         }
         assertThat(file.toString().matches(".*custom/(commands|etcd).*")).isEqualTo(!made.equals(yaml));
@@ -700,7 +700,7 @@ class ImportTest {
         String set = release("east-etcd", "etcd", 3, "bitnami/etcd:3.6.4");
         assertThat(run("import", set + "kind: Secret\ndata: {a: \"eA==\"---\n")).isEqualTo(2);
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .startsWith("// This script is not complete.")
+                .startsWith("// This script is incomplete.")
                 .containsPattern("// - \\S*text:[0-9]+")
                 .contains("\n\n// Source: StatefulSet east-etcd");
         assertThat(run("import", set)).isZero();
@@ -715,6 +715,6 @@ class ImportTest {
                 .contains(".replicas(3)");
         assertThat(script(set.replace("replicas: 3", "replicas: ${N}")))
                 .doesNotContain(".replicas(")
-                .contains("// Not in the stack:", "// - replicas: the string '${N}' was found");
+                .contains("// Not converted:", "// - replicas: the string '${N}' was found");
     }
 }

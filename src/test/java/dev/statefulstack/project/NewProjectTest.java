@@ -98,7 +98,7 @@ class NewProjectTest {
 
         assertThat(init(temporary.toString())).isEqualTo(2);
 
-        assertThat(err()).startsWith("there is already pom.xml, manifests in " + temporary);
+        assertThat(err()).startsWith(temporary + " already contains pom.xml, manifests");
         assertThat(files()).containsExactly("manifests/old.yaml", "pom.xml");
         assertThat(temporary.resolve("pom.xml")).hasContent("mine");
     }

@@ -139,7 +139,7 @@ public class ProjectTest {
     private String failsToCheck(Environment... environments) {
         given = List.of(environments);
         Problem[] problem = new Problem[1];
-        assertThatThrownBy(() -> project(Given.class).check(target(), "mvn mend"))
+        assertThatThrownBy(() -> project(Given.class).check(target(), "mvn fix"))
                 .isInstanceOfSatisfying(Problem.class, thrown -> problem[0] = thrown);
         assertThat(problem[0].exitCode()).isEqualTo(1);
         return problem[0].getMessage().replace(temp + "/", "");
@@ -206,7 +206,7 @@ public class ProjectTest {
 
         assertThat(files()).containsOnlyKeys(".statefulstack", "README.md", "a.yaml", "mine.yaml");
         assertThat(out.resolve("staging")).doesNotExist();
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("mine.yaml is not made from a stack");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("mine.yaml is not generated from a stack");
     }
 
     @Test
@@ -292,7 +292,7 @@ public class ProjectTest {
 
         given = List.of(staging, production);
         assertThat(project(Given.class, false).print(List.of())).isNotEmpty();
-        assertThat(remarks()).containsExactly("info  1 finding is only worth knowing; --infos lists it");
+        assertThat(remarks()).containsExactly("info  1 informational finding; --infos lists it");
     }
 
     @Test
@@ -401,7 +401,7 @@ public class ProjectTest {
     @Test
     void aStackCannotTakeTheNameOfAKustomization() {
         assertThatThrownBy(() -> generate(Environment.only(kafka("kustomization"))))
-                .hasMessageContaining("'kustomization' cannot have a file");
+                .hasMessageContaining("'kustomization' is reserved");
     }
 
     @Test
@@ -433,7 +433,7 @@ public class ProjectTest {
     @Test
     void twoEnvironmentsThatDifferInCapitalLettersAreAnError() {
         assertThatThrownBy(() -> generate(Environment.of("EU", kafka("a")), Environment.of("eu", kafka("a"))))
-                .hasMessageContaining("'EU' and 'eu' would have one folder");
+                .hasMessageContaining("'EU' and 'eu' would share a folder");
     }
 
     @Test
@@ -451,7 +451,7 @@ public class ProjectTest {
         Project.Target others = new Project.Target(out, Layout.STACK, false, "com.example:other", List.of());
 
         assertThatThrownBy(() -> project(Given.class).generate(others))
-                .hasMessageContaining("holds the manifests of com.example:platform")
+                .hasMessageContaining("contains the manifests of com.example:platform")
                 .hasMessageContaining("com.example:other");
         assertThat(files()).containsKey("a.yaml");
     }
@@ -548,7 +548,7 @@ public class ProjectTest {
         assertThatThrownBy(() -> generate(
                         Environment.of("staging", kafka("a").namespace("staging")),
                         Environment.of("staging", kafka("b").namespace("staging"))))
-                .hasMessageContaining("environments() gives the environment 'staging' twice");
+                .hasMessageContaining("environments() returns the environment 'staging' twice");
     }
 
     /** Who shares a Kafka says so once, at the Kafka. */
@@ -607,7 +607,7 @@ public class ProjectTest {
     void aFolderThatIsUpToDatePassesAndNothingIsWritten() throws Exception {
         generate(Environment.only(kafka("a")));
 
-        assertThat(project(Given.class).check(target(), "mvn mend")).endsWith("1 file, all up to date");
+        assertThat(project(Given.class).check(target(), "mvn fix")).endsWith("1 file, all up to date");
     }
 
     @Test
@@ -623,8 +623,8 @@ public class ProjectTest {
                 .contains("\nchanged  production/a.yaml  (- in the folder, + from the stacks)\n")
                 .contains("  -   replicas: 3\n  +   replicas: 1\n")
                 .contains("\nmissing  production/new.yaml\n")
-                .contains("\nextra    production/gone.yaml  (written for a stack that is gone)\n")
-                .endsWith("\nfix: mvn mend");
+                .contains("\nextra    production/gone.yaml  (generated for a removed stack)\n")
+                .endsWith("\nfix: mvn fix");
         assertThat(files()).isEqualTo(before);
     }
 
@@ -637,7 +637,7 @@ public class ProjectTest {
         assertThat(failsToCheck(Environment.only(kafka("a"))))
                 .contains("0 missing, 0 changed, 1 extra", "extra    base/namespace.yaml")
                 .contains("with --keep base/namespace.yaml; in a POM, with <keep>base/namespace.yaml</keep>\n")
-                .doesNotContain("mvn mend");
+                .doesNotContain("mvn fix");
         assertThat(project(Given.class).check(target("base/**"), "")).contains("up to date");
 
         Files.writeString(out.resolve("b.yaml"), "");
@@ -645,7 +645,7 @@ public class ProjectTest {
         project(Given.class).generate(target("base/**"));
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains(
-                        "manifests: b.yaml, c.yaml are not made from a stack\n",
+                        "manifests: b.yaml, c.yaml are not generated from a stack\n",
                         "--keep b.yaml --keep c.yaml; in a POM, with <keep>base/**,b.yaml,c.yaml</keep>\n");
     }
 
@@ -654,7 +654,7 @@ public class ProjectTest {
         generate(Environment.only(kafka("a")));
         Files.delete(out.resolve(".statefulstack"));
 
-        assertThat(failsToCheck(Environment.only(kafka("a")))).contains("changed  .statefulstack", "fix: mvn mend");
+        assertThat(failsToCheck(Environment.only(kafka("a")))).contains("changed  .statefulstack", "fix: mvn fix");
     }
 
     @Test
@@ -662,7 +662,7 @@ public class ProjectTest {
         generate(Environment.only(kafka("a")));
         Files.writeString(out.resolve("a.yaml"), files().get("a.yaml").replace("\n", "\r\n"));
 
-        assertThat(failsToCheck(Environment.only(kafka("a")))).contains("the line ends", ".gitattributes");
+        assertThat(failsToCheck(Environment.only(kafka("a")))).contains("the line endings", ".gitattributes");
     }
 
     @Test
@@ -671,7 +671,7 @@ public class ProjectTest {
         Files.writeString(out.resolve("a.yaml"), "kind: Service\n");
 
         assertThat(failsToCheck(Environment.only(kafka("a"))).lines().count()).isLessThan(30);
-        assertThat(failsToCheck(Environment.only(kafka("a")))).containsPattern("  and \\d+ lines more\n");
+        assertThat(failsToCheck(Environment.only(kafka("a")))).containsPattern("  and \\d+ more lines\n");
     }
 
     /** To find the least difference of these took four seconds, and four times as long for twice the lines. */
@@ -737,7 +737,7 @@ public class ProjectTest {
         assertThat(said.get(0))
                 .contains("ProjectTest$Failing: the provider throws java.io.UncheckedIOException: no inventory")
                 .contains("caused by java.io.IOException: inventory.csv is not there")
-                .contains("ProjectTest$WithoutConstructor: the provider cannot be made")
+                .contains("ProjectTest$WithoutConstructor: the provider cannot be instantiated")
                 .contains("ProjectTest$FailingClass: the provider throws java.lang.NumberFormatException")
                 .contains("kafka-two-voters")
                 .doesNotContain("\tat ");
@@ -747,10 +747,10 @@ public class ProjectTest {
     void aListThatIsNullOrHoldsNullIsSaid() {
         given = null;
         assertThatThrownBy(() -> project(Given.class).print(List.of()))
-                .hasMessageContaining("environments() gives null");
+                .hasMessageContaining("environments() returns null");
         given = Arrays.asList((Environment) null);
         assertThatThrownBy(() -> project(Given.class).print(List.of()))
-                .hasMessageContaining("environments() gives a list that holds null");
+                .hasMessageContaining("environments() returns a list that contains null");
     }
 
     @Test
@@ -837,7 +837,7 @@ public class ProjectTest {
                 .hasMessage("there is no environment 'prod'; there are 'staging', 'production'");
         given = List.of(Environment.only(kafka("a")));
         assertThatThrownBy(() -> project(Given.class).print(List.of("prod")))
-                .hasMessageContaining("this project has one environment, without a name");
+                .hasMessageContaining("this project has only an unnamed environment");
     }
 
     // ---- requirements

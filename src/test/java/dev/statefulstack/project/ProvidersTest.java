@@ -75,8 +75,7 @@ class ProvidersTest {
         assertThat(problems)
                 .extracting(Problem::getMessage)
                 .containsExactly("the class Needing cannot be loaded: java.lang.NoClassDefFoundError: Needed"
-                        + "\n  fix: put what it needs on the project's class path, or name the providers that are to be"
-                        + " asked");
+                        + "\n  fix: add its dependencies to the project's class path, or list the providers explicitly");
     }
 
     @Test

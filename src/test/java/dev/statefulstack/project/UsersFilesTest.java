@@ -168,7 +168,7 @@ public class UsersFilesTest {
 
         assertThat(generate(PLAIN)).endsWith("0 deleted");
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("copy.yaml, objects.yaml, team/objects.yaml are not made from a stack");
+                .contains("copy.yaml, objects.yaml, team/objects.yaml are not generated from a stack");
     }
 
     @Test

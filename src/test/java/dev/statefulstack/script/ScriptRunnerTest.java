@@ -155,7 +155,7 @@ class ScriptRunnerTest {
         assertThat(outcome.exitCode).isZero();
     }
 
-    // ---- worth knowing
+    // ---- warnings and infos
 
     static Stream<Arguments> remarks() {
         return Stream.of(
@@ -227,7 +227,7 @@ class ScriptRunnerTest {
                         "text in place of a stack",
                         "emit(StatefulStack.kafka(\"kafka\").namespace(\"production\").yaml());",
                         "no suitable method found for emit",
-                        "fix: leave out .yaml()"),
+                        "fix: remove .yaml()"),
                 row(
                         "two errors in one statement",
                         "emit(one, two);",
@@ -248,7 +248,7 @@ class ScriptRunnerTest {
                 row(
                         "a comment that is not closed",
                         "// first\n/* and so on\n" + GOOD,
-                        "script.jsh:2:1: error: the comment that begins here does not end\n/* and so on\n^"),
+                        "script.jsh:2:1: error: unclosed comment\n/* and so on\n^"),
                 row(
                         "a comment that is not closed, behind a statement",
                         GOOD.replace(";", " /* and so on"),
@@ -256,7 +256,7 @@ class ScriptRunnerTest {
                 row(
                         "a comment that is not closed, behind a finished statement",
                         GOOD.replace("\n", " /* and so on"),
-                        "script.jsh:1:61: error: the comment that begins here does not end"),
+                        "script.jsh:1:61: error: unclosed comment"),
                 row(
                         "a text that is not closed",
                         "emit(StatefulStack.kafka(\"kafka));\n" + GOOD,
@@ -264,11 +264,11 @@ class ScriptRunnerTest {
                 row(
                         "a method that refers to nothing",
                         "\nKafkaStack kafka() { return base(); }\n" + GOOD,
-                        "script.jsh:2: kafka() refers to what the script does not define: method base()"),
+                        "script.jsh:2: kafka() refers to undefined symbols: method base()"),
                 row(
                         "a call of a method that refers to nothing",
                         "KafkaStack kafka() { return base(); }\n\nemit(kafka());",
-                        "script.jsh:1: kafka() refers to what the script does not define: method base()",
+                        "script.jsh:1: kafka() refers to undefined symbols: method base()",
                         "in the statement at script.jsh:3"),
                 row(
                         "an exception",
@@ -412,7 +412,7 @@ class ScriptRunnerTest {
     @Test
     void aDirectoryIsNoScript() {
         assertThat(runFile(folder))
-                .isEqualTo(new Outcome(2, "", folder + ": this is a directory; name one script in it\n"));
+                .isEqualTo(new Outcome(2, "", folder + ": this is a directory; specify one script in it\n"));
     }
 
     @Test

@@ -107,7 +107,7 @@ class ScriptsTest {
 
     @Test
     void nullIsRefused() {
-        assertThatThrownBy(() -> emit((AnyStack) null)).hasMessage("emit was given null where a stack belongs");
-        assertThatThrownBy(() -> emit(() -> null)).hasMessage("emit was given null where a stack belongs");
+        assertThatThrownBy(() -> emit((AnyStack) null)).hasMessage("emit was given null instead of a stack");
+        assertThatThrownBy(() -> emit(() -> null)).hasMessage("emit was given null instead of a stack");
     }
 }
