@@ -677,7 +677,7 @@ class ImportTest {
                 """;
         assertThat(script(release("east", "etcd", 3, "bitnami/etcd:3.6.4-debian-12-r3") + others))
                 .endsWith("""
-                        // In no stack, so keep their YAML:
+                        // Not part of any stack, so keep their YAML:
                         // - CronJob saver
                         // - Secret password
                         """);

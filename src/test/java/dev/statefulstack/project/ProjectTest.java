@@ -834,7 +834,7 @@ public class ProjectTest {
                 .isEqualTo(kafka("a").yaml() + "---\n"
                         + Environment.only(kafka("b"), kafka("c")).yaml());
         assertThatThrownBy(() -> project(Given.class).print(List.of("prod")))
-                .hasMessage("there is no environment 'prod'; there are 'staging', 'production'");
+                .hasMessage("there is no environment 'prod'; this project has 'staging', 'production'");
         given = List.of(Environment.only(kafka("a")));
         assertThatThrownBy(() -> project(Given.class).print(List.of("prod")))
                 .hasMessageContaining("this project has only an unnamed environment");
