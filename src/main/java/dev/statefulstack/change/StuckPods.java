@@ -107,6 +107,8 @@ final class StuckPods {
         } else {
             words.addAll(names);
         }
+        // kubectl can miss the deletion of a pod that is recreated at once, and then waits forever.
+        words.add("--wait=false");
         return Actions.call(stored.document(), words.toArray(String[]::new));
     }
 

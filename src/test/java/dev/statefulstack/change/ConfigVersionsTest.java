@@ -155,7 +155,7 @@ class ConfigVersionsTest {
             assertThat(commands)
                     .hasSize(isApplied ? 2 : 3)
                     .endsWith(
-                            "kubectl -n production delete pod " + deleted,
+                            "kubectl -n production delete pod " + deleted + " --wait=false",
                             "kubectl -n production rollout status statefulset/db");
         }
     }
