@@ -70,18 +70,26 @@ final class CassandraDiagnosis {
             return List.of("# First start every pod that has data, then run doctor again.");
         }
         Node node = node(set);
-        String nodetool = Kubectl.exec(set, loss.survivor(), Nodes.text(node.container(), "name"), "nodetool");
+        String container = Nodes.text(node.container(), "name");
+        String nodetool = Kubectl.exec(set, loss.survivor(), container, "nodetool");
         List<String> wait = new ArrayList<>(List.of("wait", "--for=condition=Ready", "--timeout=24h"));
         loss.empty().forEach(pod -> wait.add("pod/" + pod));
-        return List.of(
-                "for id in $(" + nodetool + " status | awk -v dc="
+        // A survivor that has restarted has no gossip state of the lost nodes, and shows no load for them. Its peers have then
+        // never heard of these nodes, and removenode waits forever for their confirmation.
+        List<String> lines = new ArrayList<>(List.of(
+                nodetool + " status | awk -v dc="
                         + Kubectl.word(node.env(CassandraConfig.DATA_CENTER, Layout.DEFAULT_DATA_CENTER))
                         + " -v rack=" + Kubectl.word(node.env(CassandraConfig.RACK, "rack1"))
-                        + " '/^Datacenter:/ { here = $2 == dc } here && /^DN/ && $NF == rack { print $(NF - 1) }'); do",
-                "  " + nodetool + " removenode \"$id\"",
+                        + " '/^Datacenter:/ { here = $2 == dc } here && /^DN/ && $NF == rack {"
+                        + " print($3 == \"?\" ? \"assassinate \" $2 : \"removenode \" $(NF - 1)) }' |",
+                "while read -r remove node; do",
+                "  " + nodetool + " \"$remove\" \"$node\"",
                 "done",
-                Kubectl.call(set.document(), wait.toArray(String[]::new)),
-                nodetool + " repair -full");
+                Kubectl.call(set.document(), wait.toArray(String[]::new))));
+        for (String survivor : loss.survivors()) {
+            lines.add(Kubectl.exec(set, survivor, container, "nodetool", "repair", "-full"));
+        }
+        return lines;
     }
 
     private static Node node(Workload set) {

@@ -80,9 +80,9 @@ class SearchDiagnosisTest {
     @Test
     void cassandraRemovesTheFormerNodesOnlyWhileTheSurvivorIsReady() {
         assertThat(twoEmptyNodes(ready(2)))
-                .contains("db-2 has the data", "exec db-2 -c db -- nodetool removenode \"$id\"", "repair -full")
+                .contains("db-2 has the data", "exec db-2 -c db -- nodetool \"$remove\" \"$node\"", "repair -full")
                 .doesNotContain("pod db-2");
-        assertThat(twoEmptyNodes(waiting(2))).doesNotContain("removenode \"");
+        assertThat(twoEmptyNodes(waiting(2))).doesNotContain("$remove");
     }
 
     private static String twoEmptyNodes(String survivor) {
