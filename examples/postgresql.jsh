@@ -1,6 +1,6 @@
-// A PostgreSQL primary and two replicas, with synchronous replication. They need a Secret:
-//   kubectl -n production create secret generic shop \
-//     --from-literal=replication-password="$(openssl rand -hex 16)" --from-literal=password="$(openssl rand -hex 16)"
+// A PostgreSQL primary and two replicas, with synchronous replication. Create the Secrets and deploy them:
+//   statefulstack apply examples/postgresql.jsh
+// Or print the manifests:
 //   mvn -q compile exec:java -Dexec.args="run examples/postgresql.jsh"
 
 emit(StatefulStack.postgresql("shop").namespace("production").replicas(3).synchronousReplication());

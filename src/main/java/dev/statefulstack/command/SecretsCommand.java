@@ -99,7 +99,7 @@ final class SecretsCommand implements Callable<Integer> {
     private void checkOptions() {
         if (create && (print || renew)) {
             throw new UnusableInputException(
-                    "--create does not go with --print or --renew\n  fix: run one after the other");
+                    "--create cannot be combined with --print or --renew\n  fix: run one after the other");
         }
         if (offline && (create || renew || input.hasContext())) {
             throw new UnusableInputException(
