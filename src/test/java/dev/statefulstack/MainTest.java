@@ -50,7 +50,7 @@ class MainTest {
     @Test
     void theHelpOfRunListsItsExitCodes() {
         assertThat(run("run", "--help")).isZero();
-        assertThat(out()).contains("SCRIPT", "0   the manifests were printed", "2   the command line is wrong");
+        assertThat(out()).contains("SCRIPT", "0   the manifests were printed", "2   the command line is invalid");
     }
 
     /** The first words, and what the answer has. */
