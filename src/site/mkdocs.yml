@@ -60,6 +60,7 @@ nav:
   - Tutorial:
       - Concepts: concepts.md
       - Install: install.md
+      - Run Kafka on your laptop: tutorial.md
       - Quickstart: quickstart.md
       - Why statefulstack: why.md
   - How-to:

@@ -11,6 +11,7 @@ import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.rules.SettingRules;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
@@ -267,6 +268,34 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     @Override
     protected CassandraStack copy(Options options) {
         return new CassandraStack(options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        DevelopmentShape small = shape.size("2Gi")
+                .reset(
+                        CassandraOptions.RACKS,
+                        CassandraOptions.LATER_RACKS,
+                        CassandraOptions.FOUNDING_REPLICAS,
+                        CassandraOptions.EXTERNAL_SEEDS,
+                        CassandraOptions.SYNC_WAVES,
+                        CassandraOptions.HEAP)
+                .resetKeys(
+                        CassandraOptions.CONFIG,
+                        "auto_bootstrap|default_keyspace_rf|minimum_replication_factor_.*|memtable_(off)?heap_space|.*_cache_size")
+                .allow("cassandra-single-node");
+        // The first datacenter keeps its name and its Service, because clients are configured with both.
+        List<DataCenter> centers = shape.options().values(CassandraOptions.DATA_CENTERS);
+        if (!centers.isEmpty()) {
+            DataCenter first = centers.get(0);
+            return small.set(
+                    CassandraOptions.DATA_CENTERS,
+                    DataCenter.named(first.name()).rack(first.racks().get(0).name()));
+        }
+        List<Rack> racks = shape.options().values(CassandraOptions.RACKS);
+        return racks.isEmpty()
+                ? small
+                : small.set(CassandraOptions.RACKS, new Rack(racks.get(0).name(), null, true));
     }
 
     @Override

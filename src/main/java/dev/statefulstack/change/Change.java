@@ -98,6 +98,7 @@ public final class Change {
             }
         }
         new AddedAndRemoved(versions, systems, credentials.rotations(), verdicts).check();
+        DevelopmentChange.check(versions, verdicts);
         rolling.removeIf(set -> credentials.stops(set.pair().document()));
         rolling.sort(Comparator.comparing(set -> Matching.key(set.pair().document())));
         credentials.addTo(verdicts);
@@ -188,6 +189,7 @@ public final class Change {
                 Invalid.class,
                 WrongTypes.class,
                 DataRisks.class,
+                DevelopmentChange.class,
                 UnknownSystem.class,
                 ScaleChange.class,
                 ServiceChange.class,

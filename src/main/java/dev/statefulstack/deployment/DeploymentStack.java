@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessBase;
@@ -71,6 +72,11 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
     @Override
     protected DeploymentStack copy(Options options) {
         return new DeploymentStack(options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        return shape.allow("headless-deploy-single-replica");
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Requirement;
@@ -320,6 +321,22 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     @Override
     protected ElasticsearchStack copy(Options options) {
         return new ElasticsearchStack(options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        return shape.size("1280Mi")
+                .reset(
+                        ElasticsearchOptions.MASTERS,
+                        ElasticsearchOptions.MASTER_MEMORY,
+                        ElasticsearchOptions.MASTER_CPU,
+                        ElasticsearchOptions.MASTER_STORAGE,
+                        ElasticsearchOptions.DATA_ROLES,
+                        ElasticsearchOptions.FOUNDING_REPLICAS,
+                        ElasticsearchOptions.HEAP)
+                .set(ElasticsearchOptions.FOUNDED, false)
+                .resetKeys(ElasticsearchOptions.CONFIG, "cluster\\.routing\\.allocation\\.awareness\\..*|gateway\\..*_nodes")
+                .allow("es-single-node");
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.AmountRules;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
@@ -105,6 +106,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
     }
 
     @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        return shape.size("256Mi").reset(QUOTA_SIZE).set(FOUNDED, false);
+    }
+
+    @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         return ClientNeeds.of("http", null, null, null);
     }
@@ -166,7 +172,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                 .arg("--initial-advertise-peer-urls=", Peers.self("http://{host}:{port:etcd-server}"))
                 .arg("--advertise-client-urls=", Peers.self("http://{host}:{port:etcd-client}"))
                 .arg("--initial-cluster=", Peers.all("{name}=http://{host}:{port:etcd-server}"))
-                .arg("--initial-cluster-state=" + (settings.options().find(FOUNDED) == null ? "new" : "existing"))
+                .arg("--initial-cluster-state=" + (Boolean.TRUE.equals(settings.options().find(FOUNDED)) ? "existing" : "new"))
                 .arg("--initial-cluster-token=" + settings.site().namespace() + "-" + settings.name())
                 .arg("--listen-metrics-urls=", Peers.self("http://0.0.0.0:{port:etcd-metrics}"))
                 .arg("--quota-backend-bytes=" + quota(settings))

@@ -13,6 +13,7 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.rules.SizeRules;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
@@ -481,6 +482,26 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     @Override
     protected KafkaStack copy(Options options) {
         return new KafkaStack(options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        DevelopmentShape small = shape.size("1Gi")
+                .reset(
+                        KafkaOptions.CONTROLLERS,
+                        KafkaOptions.CONTROLLER_SIZE,
+                        KafkaOptions.MORE_BROKERS,
+                        KafkaOptions.RACKS,
+                        KafkaOptions.HEAP)
+                .resetKeys(
+                        KafkaOptions.CONFIG,
+                        ".*\\.(replication\\.factor|min\\.isr)|log\\.retention\\.bytes|log\\.cleaner\\.dedupe\\.buffer\\.size")
+                .allow("kafka-single-node");
+        ExternalAccess external = shape.options().find(KafkaOptions.EXTERNAL);
+        // A client on the host reaches the only broker through a forwarded port.
+        return external != null && "localhost".equals(external.host())
+                ? small.allow("kafka-advertised-not-own")
+                : small;
     }
 
     @Override

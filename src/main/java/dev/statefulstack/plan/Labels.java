@@ -55,6 +55,9 @@ public record Labels(
     /** The annotation of a StatefulSet that reuses the volumes of a Helm release. Its value is the release name. */
     public static final String TAKES_OVER = OWN + "takes-over";
 
+    /** Annotates the objects of a development environment, so that {@code plan} recognizes them. */
+    public static final String DEVELOPMENT = OWN + "development";
+
     /** The pod annotation that triggers a rolling restart when the configuration changes. */
     public static final String CONFIG_CHECKSUM = "statefulstack.dev/config-checksum";
 

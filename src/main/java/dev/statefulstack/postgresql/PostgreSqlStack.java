@@ -16,6 +16,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Role;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
@@ -178,6 +179,14 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     @Override
     protected PostgreSqlStack copy(Options options) {
         return new PostgreSqlStack(options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        // The address of etcd lists members that are removed too, so the leader lock moves to the Kubernetes API.
+        return shape.size("512Mi")
+                .reset(SYNCHRONOUS_REPLICATION, ETCD)
+                .resetKeys(CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.statefulstack.plan.Role;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
@@ -221,6 +222,15 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected RabbitMqStack copy(Options options) {
         return new RabbitMqStack(options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        return shape.size("512Mi")
+                .resetKeys(
+                        CONFIG,
+                        "(vm_memory_high_watermark|disk_free_limit)\\.absolute|total_memory_available_override_value"
+                                + "|.*\\.(initial_cluster_size|target_group_size|target_cluster_size_hint)");
     }
 
     /** TLS port names end in {@code s}. With definitions, the password is inside the JSON, so no Secret key holds it. */

@@ -68,6 +68,11 @@ final class Common {
     static final Option<Boolean> EXTERNAL_SECRETS = Option.of("externalSecrets");
     static final Option<Boolean> OPEN_SHIFT = Option.of("openShift");
 
+    static final Option<Boolean> DEVELOPMENT = Option.of("development");
+
+    /** The stack as it was before {@link DevelopmentShape} shrank it. */
+    static final Option<StackBase<?>> FULL_SIZE = Option.of("development");
+
     /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */
     private static final List<Option<?>> JOINED =
             List.of(LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY);

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * A group of stacks that are deployed together, usually to one Kubernetes cluster. The stacks of an environment are validated
  * together. Stacks in different environments can have the same name. Each named environment is written to a separate directory.
  *
- * <p>Environment settings apply to all its stacks, and stack settings override them. They take effect only in this environment's
- * output, such as {@link #yaml()}: {@code stack.yaml()} ignores them.
+ * <p>Environment settings apply to all its stacks, and stack settings override them, except for {@link #development()}. They take
+ * effect only in this environment's output, such as {@link #yaml()}: {@code stack.yaml()} ignores them.
  *
  * <p>An environment is immutable: each option returns a modified copy.
  */
@@ -187,6 +187,14 @@ public final class Environment {
         return with(shared.set(Common.EXTERNAL_SECRETS, true, CallSite.ofUser()));
     }
 
+    /**
+     * Shrinks every stack to one small member without replication, for a laptop or CI. Unlike other environment settings, it
+     * overrides stack settings. Never add it to an environment that has data.
+     */
+    public Environment development() {
+        return with(shared.set(Common.DEVELOPMENT, true, CallSite.ofUser()));
+    }
+
     private <T> Environment put(Option<T> option, @Nullable T value, @Nullable Object... arguments) {
         return with(shared.put(option, value, CallSite.ofUser(), arguments));
     }
@@ -248,7 +256,7 @@ public final class Environment {
         }
         List<AnyStack> made = new ArrayList<>();
         for (AnyStack stack : ConfigReaders.withCopies(stacks, own)) {
-            made.add(stack instanceof StackBase<?> ours ? ours.within(shared) : stack);
+            made.add(stack instanceof StackBase<?> ours ? DevelopmentShape.applyTo(ours.within(shared)) : stack);
         }
         // Custom objects come first, because they can include a Namespace.
         List<AnyStack> all = new ArrayList<>(OwnObjects.of(withGeneratedSecrets(made), made));

@@ -15,6 +15,7 @@ final class EnvironmentServices {
     private final Map<ServiceName, Links> owners = new LinkedHashMap<>();
     private final Map<String, List<ServiceName>> byName = new LinkedHashMap<>();
     private final Map<String, List<IngressPolicy>> policies = new HashMap<>();
+    private final Map<String, Links> formerOwners = new HashMap<>();
 
     /** @param isOnly whether the project has no other environment */
     EnvironmentServices(String name, List<Links> stacks, boolean isOnly) {
@@ -22,6 +23,7 @@ final class EnvironmentServices {
         this.isOnly = isOnly;
         this.stacks = stacks;
         for (Links stack : stacks) {
+            RemovedHosts.of(stack.stack()).forEach(host -> formerOwners.put(host, stack));
             if (!stack.policies().isEmpty()) {
                 policies.computeIfAbsent(stack.stack().namespace(), first -> new ArrayList<>())
                         .addAll(stack.policies());
@@ -60,6 +62,12 @@ final class EnvironmentServices {
     }
 
     /** Names the environment in a message. */
+    /** Returns the stack from which {@code development()} removed this host, or null. */
+    @Nullable
+    Links formerOwner(String host) {
+        return formerOwners.get(host);
+    }
+
     @Override
     public String toString() {
         if (name.isEmpty()) {

@@ -19,11 +19,13 @@ final class Monitored extends ChecksBase {
     }
 
     static Monitoring monitoring(StackBase<?> stack, Plan plan, Watcher watcher, Settings settings) {
+        // The certificate probe is a pod per stack, which takes too much of a laptop's memory.
+        boolean probesTls = settings.options().find(Common.DEVELOPMENT) == null;
         return new Monitoring(
                 plan,
                 watcher,
                 stack.signals(settings),
-                port -> stack.clientNeeds(settings, port).encrypted());
+                port -> probesTls && stack.clientNeeds(settings, port).encrypted());
     }
 
     private void check(Watcher watcher, Monitoring monitoring) {

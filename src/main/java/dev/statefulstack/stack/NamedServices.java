@@ -5,9 +5,11 @@ import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ final class NamedServices {
     private final Set<ServiceName> full = new LinkedHashSet<>();
     private final Set<ServiceName> maybe = new LinkedHashSet<>();
     private final Map<ServiceName, Set<String>> ports = new LinkedHashMap<>();
+
+    /** The pods that are addressed through a Service, such as {@code kafka-1}. */
+    private final Map<ServiceName, Set<String>> pods = new LinkedHashMap<>();
 
     NamedServices(Iterable<? extends Node> documents) {
         for (Node document : documents) {
@@ -66,6 +71,20 @@ final class NamedServices {
         return maybe;
     }
 
+    /** Returns the host names that use the Service, without {@code .svc}: its own, then those of pods. */
+    List<String> hosts(ServiceName service) {
+        List<String> hosts = new ArrayList<>(List.of(service.toString()));
+        pods.getOrDefault(service, Collections.emptySet()).forEach(pod -> hosts.add(pod + "." + service));
+        return hosts;
+    }
+
+    private void addPod(String text, int dot, ServiceName service) {
+        if (dot > 0 && text.charAt(dot) == '.') {
+            pods.computeIfAbsent(service, first -> new LinkedHashSet<>(1))
+                    .add(text.substring(beginOfLabel(text, dot), dot));
+        }
+    }
+
     private void check(Node node) {
         if (node instanceof MapNode map) {
             for (MapNode.Entry entry : map.entries()) {
@@ -87,6 +106,9 @@ final class NamedServices {
         for (int end = text.indexOf(BEHIND); end >= 0; end = text.indexOf(BEHIND, end + 1)) {
             if (!text.startsWith(OF_ALL_CLUSTERS, end + BEHIND.length())) {
                 ServiceName service = add(text, end, full);
+                if (service != null) {
+                    addPod(text, end - service.toString().length() - 1, service);
+                }
                 String port = port(text, end + BEHIND.length());
                 if (service != null && !port.isEmpty()) {
                     ports.computeIfAbsent(service, first -> new LinkedHashSet<>(1))

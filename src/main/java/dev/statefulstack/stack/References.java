@@ -30,6 +30,10 @@ final class References {
     private static final Rule NOT_THERE = Rule.warning(
             "service-not-in-environment", "the name does not resolve, unless the Service is created elsewhere", DNS);
 
+    private static final Rule REMOVED = Rule.error(
+            "address-not-in-development",
+            "the address belongs to the full-size stack, and does not resolve in a development environment",
+            DNS);
     private static final Rule KEPT_OUT = Rule.warning(
             "client-kept-out",
             "the NetworkPolicy drops the client's connections, which then time out",
@@ -71,6 +75,9 @@ final class References {
     }
 
     private void check(EnvironmentServices environment, Links stack, ServiceName service) {
+        if (isRemoved(environment, stack, service)) {
+            return;
+        }
         Links owner = environment.owner(service);
         if (owner == null) {
             leavesEnvironment(environment, stack, service);
@@ -117,6 +124,24 @@ final class References {
                     "call .clientsFrom(\"" + caller.namespace() + "\", " + label + " on " + server
                             + ", or allow the pods with a NetworkPolicy in .with(...)"));
         }
+    }
+
+    /** Reports an address that {@code development()} removed, and returns whether there is one. */
+    private boolean isRemoved(EnvironmentServices environment, Links stack, ServiceName service) {
+        for (String host : stack.named().hosts(service)) {
+            Links former = environment.formerOwner(host);
+            if (former != null && former != stack) {
+                add(
+                        REMOVED,
+                        stack,
+                        service,
+                        "development() shrinks " + former.stack().name() + " to one member, which removes " + host,
+                        "take the address from the small stack:"
+                                + " Environment.only(stack).development().stacks().get(0).clientView()");
+                return true;
+            }
+        }
+        return false;
     }
 
     private void leavesEnvironment(EnvironmentServices environment, Links stack, ServiceName service) {

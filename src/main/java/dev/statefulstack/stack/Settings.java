@@ -150,6 +150,9 @@ public final class Settings {
         for (KeyValue allow : options.values(Common.ALLOW)) {
             annotations.put(Document.ALLOW + allow.key(), allow.value());
         }
+        if (options.find(Common.DEVELOPMENT) != null) {
+            annotations.put(Labels.DEVELOPMENT, "true");
+        }
         BitnamiRelease release = release();
         Labels labels = new Labels(
                 system,

@@ -106,6 +106,14 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return ClientNeeds.UNKNOWN;
     }
 
+    /**
+     * Returns the system's shape in a development environment. The argument already has one replica and a small CPU request.
+     * Default: nothing else changes.
+     */
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        return shape;
+    }
+
     /** Returns the system's alerts and dashboard panels. Called only if monitoring is enabled. Default: none. */
     protected Signals signals(Settings settings) {
         return Signals.NONE;

@@ -21,6 +21,7 @@ import dev.statefulstack.plan.Role;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
@@ -168,6 +169,13 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     @Override
     protected ValkeyStack copy(Options options) {
         return new ValkeyStack(system, options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        return shape.size("128Mi")
+                .reset(PROXY)
+                .resetKeys(CONFIG, "maxmemory|min-(replicas|slaves)-to-write|repl-backlog-size");
     }
 
     /** Servers, Sentinels and proxies require the same credentials. */

@@ -10,6 +10,7 @@ import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
+import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 
@@ -54,6 +55,12 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
     @Override
     protected ZooKeeperStack copy(Options options) {
         return new ZooKeeperStack(options);
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        // zkServer.sh reads the maximum heap from this variable, in megabytes.
+        return shape.size("512Mi").env("ZK_SERVER_HEAP", "256");
     }
 
     @Override

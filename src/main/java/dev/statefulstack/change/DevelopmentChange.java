@@ -1,0 +1,58 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.plan.Labels;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Reports {@code Environment.development()} on a stack that already has volumes. */
+final class DevelopmentChange {
+    private static final Rule ON_DATA = Rule.error(
+            "development-on-existing-data",
+            "development() leaves one member with little memory and no replication, which may not start with the existing data, or"
+                    + " may have only a part of it",
+            "statefulstack");
+
+    private DevelopmentChange() {}
+
+    /** Compares stacks, not StatefulSets: removing dedicated controllers or masters changes their names. */
+    static void check(Versions versions, Verdicts verdicts) {
+        Set<String> withData = new HashSet<>();
+        for (Pair pair : versions.pairs()) {
+            Document before = pair.before();
+            if (before != null
+                    && pair.kind().equals("StatefulSet")
+                    && !isForDevelopment(before)
+                    && !Recreation.claims(new Workload(before)).isEmpty()) {
+                withData.add(stack(before));
+            }
+        }
+        for (Pair pair : versions.pairs()) {
+            Document after = pair.after();
+            if (after != null
+                    && pair.kind().equals("StatefulSet")
+                    && isForDevelopment(after)
+                    && withData.remove(stack(after))) {
+                verdicts.add(
+                        Effect.AT_RISK,
+                        ON_DATA,
+                        pair.spot("metadata", "annotations"),
+                        "the stack has PVCs, and its environment now calls development()",
+                        "remove .development() from this environment, or give the development environment another namespace or"
+                                + " Kubernetes cluster");
+            }
+        }
+    }
+
+    private static boolean isForDevelopment(Document set) {
+        return Nodes.find(set.root(), "metadata", "annotations", Labels.DEVELOPMENT) != null;
+    }
+
+    private static String stack(Document set) {
+        String instance = Nodes.text(set.root(), "metadata", "labels", Labels.INSTANCE);
+        return set.namespace() + "/" + (instance.isEmpty() ? set.name() : instance);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.statefulstack.stack;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.plan.Env;
+
+/**
+ * The options of a stack in a {@linkplain Environment#development() development environment}. It starts with one replica, and each
+ * system changes what else depends on size. Immutable: each method returns a modified copy.
+ */
+@CheckReturnValue
+public final class DevelopmentShape {
+    private static final String CPU = "100m";
+    private static final String STORAGE = "5Gi";
+    private static final String REASON = "development environment";
+
+    private final Options options;
+
+    /** The call of {@code development()}, which findings about these settings point to. */
+    private final CallSite origin;
+
+    private DevelopmentShape(Options options, CallSite origin) {
+        this.options = options;
+        this.origin = origin;
+    }
+
+    /** Returns the stack unchanged, unless its environment is for development. */
+    static StackBase<?> applyTo(StackBase<?> stack) {
+        Setting<Boolean> call = stack.options().setting(Common.DEVELOPMENT);
+        if (call == null) {
+            return stack;
+        }
+        DevelopmentShape shared = new DevelopmentShape(stack.options().orElse(Common.FULL_SIZE, stack), call.origin())
+                .set(Common.REPLICAS, 1)
+                .set(Common.CPU, new Common.Cpu(CPU, null))
+                // The nodes of a local Kubernetes cluster have no zone label.
+                .reset(Common.ZONES);
+        return stack.copy(stack.development(shared).options);
+    }
+
+    /** Returns the options so far. */
+    public Options options() {
+        return options;
+    }
+
+    /** Sets the member's memory, and a small volume of the stack's StorageClass. */
+    public DevelopmentShape size(String memory) {
+        Common.Disk disk = options.find(Common.STORAGE);
+        // A default, because some systems warn about a call of .storage that has no effect.
+        Options small = options.without(Common.STORAGE)
+                .orElse(Common.STORAGE, new Common.Disk(STORAGE, disk == null ? null : disk.storageClass()));
+        return with(small).set(Common.MEMORY, memory);
+    }
+
+    /** Replaces all values of the option. */
+    public <T> DevelopmentShape set(Option<T> option, T value) {
+        return with(options.without(option).set(option, value, origin, value));
+    }
+
+    /** Removes all values of these options. */
+    public DevelopmentShape reset(Option<?>... unwanted) {
+        Options kept = options;
+        for (Option<?> option : unwanted) {
+            kept = kept.without(option);
+        }
+        return with(kept);
+    }
+
+    /** Removes the calls of an option, such as {@code config}, whose first argument matches the regular expression. */
+    public DevelopmentShape resetKeys(Option<?> option, String keys) {
+        Options kept = options;
+        for (Setting<?> setting : options.all(option)) {
+            if (setting.argument(0) instanceof String key && key.matches(keys)) {
+                kept = kept.without(option, key);
+            }
+        }
+        return with(kept);
+    }
+
+    /** Sets an environment variable, or replaces the stack's value. */
+    public DevelopmentShape env(String name, String value) {
+        return with(options.without(Common.ENV, name).add(Common.ENV, Env.of(name, value), origin, name, value));
+    }
+
+    /** Silences a rule that this shape violates on purpose, also for {@code lint}. */
+    public DevelopmentShape allow(String ruleId) {
+        return with(options.put(Common.ALLOW, new KeyValue(ruleId, REASON), origin, ruleId, REASON));
+    }
+
+    private DevelopmentShape with(Options changed) {
+        return new DevelopmentShape(changed, origin);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.plan.Dns;
+import dev.statefulstack.plan.Plan;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Finds the DNS names that a stack loses in a development environment. Clients may have taken them from the full-size stack. */
+final class RemovedHosts {
+    private RemovedHosts() {}
+
+    /** Returns names such as {@code cache-sentinel.dev} and {@code kafka-1.kafka-headless.dev}. */
+    static Set<String> of(AnyStack stack) {
+        Set<String> removed = new HashSet<>();
+        if (stack instanceof StackBase<?> small) {
+            StackBase<?> full = small.options().find(Common.FULL_SIZE);
+            if (full != null) {
+                removed.addAll(hosts(full));
+                removed.removeAll(hosts(small));
+            }
+        }
+        return removed;
+    }
+
+    private static Set<String> hosts(StackBase<?> stack) {
+        Set<String> hosts = new HashSet<>();
+        // An invalid stack has no plan, and has given out no address.
+        Plan plan = Pipeline.of(stack).made();
+        if (plan != null) {
+            Dns dns = new Dns(plan.site());
+            plan.parts().accesses().forEach(service -> hosts.add(withoutDomain(dns.service(service.name()))));
+            plan.groups()
+                    .forEach(group ->
+                            group.identity().members(dns).forEach(member -> hosts.add(withoutDomain(member.host()))));
+        }
+        return hosts;
+    }
+
+    private static String withoutDomain(String host) {
+        return host.substring(0, host.lastIndexOf(".svc."));
+    }
+}
