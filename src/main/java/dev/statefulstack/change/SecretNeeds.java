@@ -1,7 +1,6 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.change.Credential.Format;
-import dev.statefulstack.change.SecretNeed.Key;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.PodReferences;
@@ -113,7 +112,7 @@ public final class SecretNeeds {
     }
 
     private SecretNeed need(References secret) {
-        SortedMap<String, Key> keys = new TreeMap<>();
+        SortedMap<String, SecretNeed.Key> keys = new TreeMap<>();
         secret.keys.keySet().forEach(key -> keys.put(key, key(secret, key)));
         Document provider = stored.provider(secret.namespace, ValueSource.SECRET, secret.name);
         return new SecretNeed(
@@ -125,7 +124,7 @@ public final class SecretNeeds {
                 certificate(secret));
     }
 
-    private Key key(References secret, String key) {
+    private SecretNeed.Key key(References secret, String key) {
         Format format = format(secret, key);
         List<Use> uses = format == Format.CERTIFICATE
                 ? secret.uses(SecretNeed.CERTIFICATE, format)
@@ -133,16 +132,16 @@ public final class SecretNeeds {
         if (uses.isEmpty()) {
             References original = original(secret, key);
             return original == null
-                    ? Key.manual(key.equals(SecretNeed.PULL_CREDENTIALS) ? "credentials of the registry" : "", "")
-                    : Key.manual("copy from " + original.namespace + "/" + original.name, original.namespace);
+                    ? SecretNeed.Key.manual(key.equals(SecretNeed.PULL_CREDENTIALS) ? "credentials of the registry" : "", "")
+                    : SecretNeed.Key.manual("copy from " + original.namespace + "/" + original.name, original.namespace);
         }
         Credential first = uses.get(0).credential();
         if (format == Format.MANUAL) {
-            return Key.manual(first.name(), "");
+            return SecretNeed.Key.manual(first.name(), "");
         }
         Map<String, List<Workload>> servers = new LinkedHashMap<>();
         uses.forEach(use -> servers.put(stackOf(use.workload().document()), services.statefulSets(use.workload())));
-        return new Key(
+        return new SecretNeed.Key(
                 format,
                 format == Format.CERTIFICATE ? "certificate" : first.name(),
                 uses.stream().anyMatch(use -> use.credential().read() == Credential.Read.BOOTSTRAP),

@@ -48,9 +48,10 @@ final class Baseline {
             .as(Severity.INFO);
 
     private static final String REASON = " # ";
-    private static final String HEAD =
-            "# Known findings that lint ignores, one per line. The reason follows the last #.\n"
-                    + "# statefulstack lint --write-baseline PATH... adds the current findings.\n";
+    private static final String HEAD = """
+            # Known findings that lint ignores, one per line. The reason follows the last #.
+            # statefulstack lint --write-baseline PATH... adds the current findings.
+            """;
     private static final String NO_REASON_YET = "known when the lint was introduced";
 
     private static final String KEY = ": value ";

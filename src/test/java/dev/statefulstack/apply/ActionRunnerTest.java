@@ -105,8 +105,11 @@ class ActionRunnerTest {
 
     @Test
     void aDowngradeWaitsForTheStorageVersionOfEveryMember() {
-        String table = "| ENDPOINT | ID | VERSION | STORAGE VERSION |\n| http://etcd-0:2379 | a1 | 3.6.17 |   3.5.0 |\n"
-                + "| http://etcd-1:2379 | b2 | 3.6.17 |   %s |\n";
+        String table = """
+                | ENDPOINT | ID | VERSION | STORAGE VERSION |
+                | http://etcd-0:2379 | a1 | 3.6.17 |   3.5.0 |
+                | http://etcd-1:2379 | b2 | 3.6.17 |   %s |
+                """;
         cluster.answers("status", ok(table.formatted("3.6.0")), ok(table.formatted("3.5.0")));
         run(ETCD.yaml(), ETCD.image("quay.io/coreos/etcd:v3.5.32").yaml(), "endpoint status");
         assertThat(cluster.calls).hasSize(2);

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SecretPlanTest {
-    private static final Instant NOW = Instant.now();
+    private final Instant now = Instant.now();
     private static final String DB =
             StatefulStack.postgresql("db").namespace("shop").tls("db-tls").yaml();
 
@@ -82,7 +82,7 @@ class SecretPlanTest {
     }
 
     private SecretPlan plan(String yaml, int daysLater, String... ignored) {
-        return new SecretPlan(needs(yaml), store, List.of(ignored), NOW.plus(Duration.ofDays(daysLater)));
+        return new SecretPlan(needs(yaml), store, List.of(ignored), now.plus(Duration.ofDays(daysLater)));
     }
 
     private void create(String yaml) {
