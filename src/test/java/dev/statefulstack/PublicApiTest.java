@@ -6,7 +6,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.script.Scripts;
 import dev.statefulstack.stack.InvalidStackException;
@@ -66,11 +66,11 @@ class PublicApiTest {
             "change.Documents",
             "change.Pair",
             "change.Remedy",
-            "change.SystemRules",
+            "change.SystemComparison",
             "check.Report",
             "check.Rule",
             "custom.SystemStackBase",
-            "manifest.Check",
+            "manifest.ManifestCheck",
             "manifest.Document",
             "manifest.Inventory",
             "plan.ClientNeeds",
@@ -289,7 +289,7 @@ class PublicApiTest {
     /** Those of all classes, and those that systems make from their descriptions. */
     private static Set<String> rules() throws IOException, URISyntaxException, ClassNotFoundException {
         List<Rule> rules = new ArrayList<>();
-        for (Check check : Systems.checks()) {
+        for (ManifestCheck check : Systems.checks()) {
             rules.addAll(check.rules());
         }
         Path classes = Path.of(Objects.requireNonNull(

@@ -1,8 +1,8 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.manifest.Check;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.manifest.ManifestCheck;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.check.Report;
@@ -40,7 +40,7 @@ public class StepsBenchmark {
     private final Plan plan = stack.plan(settings(stack));
     private final List<HasMetadata> objects = ResourceFactory.build(plan);
     private final List<MapNode> tree = tree(objects);
-    private final List<Check> ofKafka = stack.checks();
+    private final List<ManifestCheck> ofKafka = stack.checks();
 
     private static StackBase<?> kafka() {
         return StatefulStack.kafka("kafka").namespace("production").replicas(3);
@@ -75,7 +75,7 @@ public class StepsBenchmark {
     public Report step2_checksOfOptions() {
         Report report = new Report();
         Settings settings = settings(stack);
-        OptionChecks.check(settings, true, report);
+        OptionValidator.check(settings, true, report);
         stack.check(settings, report);
         return report;
     }
@@ -99,7 +99,7 @@ public class StepsBenchmark {
     @Benchmark
     public Report step6_checksOfTree() {
         Report report = new Report();
-        Checks.run(inventory(report));
+        GeneralChecks.run(inventory(report));
         return report;
     }
 
@@ -108,7 +108,7 @@ public class StepsBenchmark {
     public Report step7_checksOfSystem() {
         Report report = new Report();
         Inventory all = inventory(report);
-        for (Check check : ofKafka) {
+        for (ManifestCheck check : ofKafka) {
             check.check(all);
         }
         return report;

@@ -26,10 +26,10 @@ public final class Adoption {
         IdentityHashMap<Document, List<String>> unclear = new IdentityHashMap<>();
         List<String> missing = new ArrayList<>(unread);
         for (Document manifest : manifests) {
-            List<FieldTypes.Misfit> misfits = FieldTypes.refused(manifest);
-            Document meant = FieldTypes.asMeant(manifest, misfits);
+            List<FieldTypes.Mismatch> misfits = FieldTypes.rejected(manifest);
+            Document meant = FieldTypes.withIntendedTypes(manifest, misfits);
             readable.add(meant);
-            for (FieldTypes.Misfit misfit : misfits) {
+            for (FieldTypes.Mismatch misfit : misfits) {
                 if (misfit.meant() == null && manifest.kind().equals("StatefulSet")) {
                     unclear.computeIfAbsent(meant, document -> new ArrayList<>())
                             .add(misfit.field() + ": " + misfit.what() + ". Correct it, and run import again");
@@ -98,7 +98,7 @@ public final class Adoption {
 
     private static Calls calls(List<Member> sets, Input input) {
         ImportBase<?> system = sets.get(0).system();
-        return system != null && system.knows(sets) ? system.calls(sets, input) : AnySystem.calls(sets.get(0), input);
+        return system != null && system.supports(sets) ? system.calls(sets, input) : AnySystem.calls(sets.get(0), input);
     }
 
     private static String missing(List<String> unread) {

@@ -50,8 +50,8 @@ final class AnySystem {
         any.process();
         Nodes.maps(member.container(), "env").forEach(contents::variable);
         contents.mounts(input);
-        any.life();
-        common.place(input);
+        any.lifecycle();
+        common.scheduling(input);
         return calls;
     }
 
@@ -110,7 +110,7 @@ final class AnySystem {
             calls.add("port", legal, port, who);
         }
         if (declared.get("hostPort") != null) {
-            calls.lacks("the hostPort of port " + number);
+            calls.noteUnsupported("the hostPort of port " + number);
         }
     }
 
@@ -147,8 +147,8 @@ final class AnySystem {
             }
         }
         for (MapNode.Entry field : container.entries()) {
-            if (!field.key().text().matches(KNOWN) && !CommonOptions.isNothing(field.value())) {
-                calls.lacks(field.key().text());
+            if (!field.key().text().matches(KNOWN) && !CommonOptions.isUnset(field.value())) {
+                calls.noteUnsupported(field.key().text());
             }
         }
     }
@@ -169,7 +169,7 @@ final class AnySystem {
 
     // ---- lifecycle
 
-    private void life() {
+    private void lifecycle() {
         probe("startup", "startupProbe", 0);
         probe("readiness", "readinessProbe", 0);
         probe("liveness", "livenessProbe", 0);
@@ -180,7 +180,7 @@ final class AnySystem {
         }
         command("beforeStop", "lifecycle", "preStop", "exec", "command");
         if (Nodes.find(container, "lifecycle", "postStart") != null) {
-            calls.lacks("postStart");
+            calls.noteUnsupported("postStart");
         }
         Node root = member.set().document().root();
         int grace = member.podInteger(GRACE, "terminationGracePeriodSeconds");
@@ -205,14 +205,14 @@ final class AnySystem {
         String action = command.length == 0 ? "" : Calls.call("exec", command);
         for (String kind : new String[] {"tcpSocket", "httpGet", "grpc"}) {
             String port = ports.get(Nodes.text(probe, kind, "port"));
-            if (port != null && !Nodes.holds(probe, "HTTPS") && !Nodes.holds(probe, "httpHeaders")) {
+            if (port != null && !Nodes.contains(probe, "HTTPS") && !Nodes.contains(probe, "httpHeaders")) {
                 action = kind.equals("httpGet")
                         ? Calls.call("http", port, Nodes.text(probe, kind, "path"))
                         : Calls.call(kind.replace("Socket", ""), port);
             }
         }
         if (action.isEmpty() || Nodes.integer(probe, 1, "timeoutSeconds") > 5) {
-            calls.lacks(field + (action.isEmpty() ? "" : ".timeoutSeconds (the stack uses 5)"));
+            calls.noteUnsupported(field + (action.isEmpty() ? "" : ".timeoutSeconds (the stack uses 5)"));
         }
         if (!action.isEmpty()) {
             int period = Math.max(1, Nodes.integer(probe, 10, "periodSeconds"));

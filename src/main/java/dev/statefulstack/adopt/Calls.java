@@ -78,7 +78,7 @@ public final class Calls {
     }
 
     /** Adds a note on a part of the pod spec that no option covers. */
-    public void lacks(String part) {
+    public void noteUnsupported(String part) {
         note(part + ": if you need it, add it with .edit(StatefulSet.class, ...)");
     }
 

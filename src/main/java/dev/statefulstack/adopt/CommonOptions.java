@@ -87,17 +87,17 @@ public final class CommonOptions {
         return largest;
     }
 
-    public void place(Input input) {
+    public void scheduling(Input input) {
         Map<String, Node> fields = new TreeMap<>();
         if (member.set().template().get("spec") instanceof MapNode pod) {
             pod.entries().forEach(entry -> fields.put(entry.key().text(), entry.value()));
         }
-        fields.values().removeIf(CommonOptions::isNothing);
-        fields.forEach(this::place);
-        marks("label", member.set().podLabels());
-        marks("annotation", annotations(input));
-        marks("podAnnotation", Nodes.strings(member.set().template(), "metadata", "annotations"));
-        if (!ofChart && input.beside(member.set(), "NetworkPolicy").isEmpty()) {
+        fields.values().removeIf(CommonOptions::isUnset);
+        fields.forEach(this::scheduling);
+        metadata("label", member.set().podLabels());
+        metadata("annotation", annotations(input));
+        metadata("podAnnotation", Nodes.strings(member.set().template(), "metadata", "annotations"));
+        if (!ofChart && input.inNamespaceOf(member.set(), "NetworkPolicy").isEmpty()) {
             calls.note("no NetworkPolicy: the stack adds one; disable it with .withoutNetworkPolicy()");
         }
         boolean same = isNamedByStack(member.label("name"));
@@ -113,7 +113,7 @@ public final class CommonOptions {
     private Map<String, String> annotations(Input input) {
         Map<String, String> annotations =
                 new TreeMap<>(Nodes.strings(member.set().document().root(), "metadata", "annotations"));
-        boolean isOnAll = input.beside(member.set(), "Service").stream()
+        boolean isOnAll = input.inNamespaceOf(member.set(), "Service").stream()
                 .anyMatch(service ->
                         Nodes.find(service.root(), "metadata", "annotations", Labels.FLUX_SUBSTITUTE) != null);
         if (member.isGenerated() && !isOnAll) {
@@ -127,7 +127,7 @@ public final class CommonOptions {
         return label.equals(member.set().name()) || (system != null && label.equals(system.name()));
     }
 
-    private void place(String field, Node value) {
+    private void scheduling(String field, Node value) {
         switch (field) {
             case "nodeSelector" -> new TreeMap<>(Nodes.strings(value)).forEach((k, v) -> calls.add(field, k, v));
             case "tolerations" -> Nodes.maps(value).forEach(this::toleration);
@@ -138,28 +138,28 @@ public final class CommonOptions {
             case "containers" -> {
                 for (MapNode container : Nodes.maps(value)) {
                     ImportBase<?> system = member.system();
-                    boolean isReplaced = system != null && system.hasOwn(Nodes.text(container, "name"));
+                    boolean isReplaced = system != null && system.replacesContainer(Nodes.text(container, "name"));
                     if (!container.equals(member.container()) && !isReplaced) {
-                        calls.lacks("the container " + Nodes.text(container, "name"));
+                        calls.noteUnsupported("the container " + Nodes.text(container, "name"));
                     }
                 }
             }
             case "topologySpreadConstraints" -> {
                 for (MapNode spread : Nodes.maps(value)) {
-                    if (Nodes.holds(spread, "DoNotSchedule") && Nodes.holds(spread, "topology.kubernetes.io/zone")) {
+                    if (Nodes.contains(spread, "DoNotSchedule") && Nodes.contains(spread, "topology.kubernetes.io/zone")) {
                         calls.add("requireZoneSpread");
-                    } else if (Nodes.holds(spread, "DoNotSchedule")) {
-                        calls.lacks("the DoNotSchedule topology spread constraint on " + Nodes.text(spread, "topologyKey"));
+                    } else if (Nodes.contains(spread, "DoNotSchedule")) {
+                        calls.noteUnsupported("the DoNotSchedule topology spread constraint on " + Nodes.text(spread, "topologyKey"));
                     }
                 }
             }
             default -> {
                 // Stacks already have a preferred pod anti-affinity.
                 boolean preferred = field.equals("affinity")
-                        && isNothing(Nodes.find(value, "nodeAffinity"))
-                        && !Nodes.holds(value, "requiredDuring");
+                        && isUnset(Nodes.find(value, "nodeAffinity"))
+                        && !Nodes.contains(value, "requiredDuring");
                 if (!preferred && !field.matches(OWN)) {
-                    calls.lacks(field);
+                    calls.noteUnsupported(field);
                 }
             }
         }
@@ -173,7 +173,7 @@ public final class CommonOptions {
         if (key.isEmpty()
                 || !effect.matches("(Prefer)?NoSchedule|NoExecute")
                 || wanted.get("tolerationSeconds") != null) {
-            calls.lacks("the toleration " + key + " " + effect);
+            calls.noteUnsupported("the toleration " + key + " " + effect);
         } else if (Nodes.text(wanted, "operator").equals("Exists")) {
             calls.add("toleration", key, code);
         } else {
@@ -189,12 +189,12 @@ public final class CommonOptions {
         }
         calls.add("serviceAccount", name);
         if (!member.podText("automountServiceAccountToken").equals("false")) {
-            calls.lacks("the ServiceAccount token, for servers that call the Kubernetes API");
+            calls.noteUnsupported("the ServiceAccount token, for servers that call the Kubernetes API");
         }
     }
 
     /** Labels and annotations, but not those of Helm, kubectl and stacks. */
-    private void marks(String method, Map<String, String> marks) {
+    private void metadata(String method, Map<String, String> marks) {
         new TreeMap<>(marks).forEach((key, value) -> {
             if (key.startsWith(Document.ALLOW)) {
                 calls.add("allow", key.substring(Document.ALLOW.length()), value);
@@ -207,12 +207,12 @@ public final class CommonOptions {
     }
 
     /** Whether the value is absent, empty or {@code false}, or holds only such values. */
-    static boolean isNothing(@Nullable Node value) {
+    static boolean isUnset(@Nullable Node value) {
         if (value instanceof MapNode map) {
-            return map.entries().stream().allMatch(entry -> isNothing(entry.value()));
+            return map.entries().stream().allMatch(entry -> isUnset(entry.value()));
         }
         return value == null
                 || (Nodes.text(value).matches("|false")
-                        && Nodes.items(value).stream().allMatch(CommonOptions::isNothing));
+                        && Nodes.items(value).stream().allMatch(CommonOptions::isUnset));
     }
 }

@@ -45,11 +45,11 @@ final class Contents {
         } else if (Nodes.find(variable, "valueFrom", "configMapKeyRef") instanceof MapNode key) {
             calls.add("envFromConfigMap", name, Nodes.text(key, "name"), Nodes.text(key, "key"));
         } else if (self.isEmpty()) {
-            calls.lacks("the environment variable " + name);
-        } else if (!name.equals(Env.OWN_NAME)) {
+            calls.noteUnsupported("the environment variable " + name);
+        } else if (!name.equals(Env.POD_NAME)) {
             calls.add("env", name, new Calls.Code("Env.Self." + self));
         }
-        if (Nodes.holds(variable, "optional")) {
+        if (Nodes.contains(variable, "optional")) {
             calls.note("optional: true on the environment variable " + name + ": its key must now exist");
         }
     }
@@ -62,10 +62,10 @@ final class Contents {
             if (name.equals(Nodes.text(member.claim(), "metadata", "name"))) {
                 calls.add("data", path.replaceFirst("(?<=.)/+$", ""));
                 if (mount.get("subPath") != null) {
-                    calls.lacks("the subPath " + Nodes.text(mount, "subPath") + " of the volume " + name);
+                    calls.noteUnsupported("the subPath " + Nodes.text(mount, "subPath") + " of the volume " + name);
                 }
             } else if (volume == null || (!files(volume, mount, input) && volume.get("emptyDir") == null)) {
-                calls.lacks("the volume " + name + " at " + path);
+                calls.noteUnsupported("the volume " + name + " at " + path);
             } else if (volume.get("emptyDir") != null && !isCopy(volume)) {
                 String size = Nodes.text(volume, "emptyDir", "sizeLimit");
                 calls.add("scratch", size.isEmpty() ? new Object[] {path} : new Object[] {path, size});
@@ -104,7 +104,7 @@ final class Contents {
 
     private boolean files(String kind, String name, List<MapNode> items, MapNode volume, MapNode mount, Input input) {
         boolean secret = kind.equals("Secret");
-        Document object = input.beside(member.set(), kind, name);
+        Document object = input.inNamespaceOf(member.set(), kind, name);
         MapNode data =
                 object != null && object.root().get("data") instanceof MapNode map ? map : new MapNode(List.of());
         Map<String, String> keys = new TreeMap<>();

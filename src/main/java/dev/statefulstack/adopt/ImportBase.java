@@ -33,7 +33,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     private final Function<String, S> stack;
     private final @Nullable BiFunction<S, BitnamiRelease, S> takesOver;
     private final Pattern ofChart;
-    private final List<Word> words;
+    private final List<OptionMapping> mappings;
 
     /**
      * Describes the stack.
@@ -49,16 +49,16 @@ public abstract class ImportBase<S extends StackBase<S>> {
             Function<String, S> stack,
             @Nullable BiFunction<S, BitnamiRelease, S> takesOver,
             String ofChart,
-            Word... words) {
+            OptionMapping... words) {
         this.servers = servers;
         this.stack = stack;
         this.takesOver = takesOver;
         this.ofChart = Pattern.compile("(BITNAMI|MY|POD|ALLOW|JMX)_.*|" + ofChart);
-        this.words = List.of(words);
+        this.mappings = List.of(words);
     }
 
     /** Describes a stack that cannot take over a Bitnami release. */
-    protected ImportBase(SystemSpec servers, Function<String, S> stack, Word... words) {
+    protected ImportBase(SystemSpec servers, Function<String, S> stack, OptionMapping... words) {
         this(servers, stack, null, "", words);
     }
 
@@ -71,20 +71,20 @@ public abstract class ImportBase<S extends StackBase<S>> {
      *
      * @param ofChart the Bitnami chart's default, which needs no call: the stack has the same default, or a better one
      */
-    public record Word(String name, String ofChart, Option option) {
+    public record OptionMapping(String name, String ofChart, Option option) {
         /** The option with the variable's value. */
-        public static Word of(String name, String option) {
-            return new Word(name, "", (member, calls, value) -> calls.add(option, value));
+        public static OptionMapping of(String name, String option) {
+            return new OptionMapping(name, "", (member, calls, value) -> calls.add(option, value));
         }
 
         /** An option without a value. */
-        public static Word plain(String name, String option) {
-            return new Word(name, "", (member, calls, value) -> calls.add(option));
+        public static OptionMapping plain(String name, String option) {
+            return new OptionMapping(name, "", (member, calls, value) -> calls.add(option));
         }
 
         /** An option with a number. */
-        public static Word number(String name, String option) {
-            return new Word(
+        public static OptionMapping number(String name, String option) {
+            return new OptionMapping(
                     name,
                     "",
                     (member, calls, value) ->
@@ -92,8 +92,8 @@ public abstract class ImportBase<S extends StackBase<S>> {
         }
 
         /** The option {@code heap}, from a plain size or from {@code -Xmx} in JVM options. */
-        public static Word heap(String name) {
-            return new Word(name, "", (member, calls, value) -> {
+        public static OptionMapping heap(String name) {
+            return new OptionMapping(name, "", (member, calls, value) -> {
                 Matcher heap = HEAP.matcher(value);
                 if (heap.find()) {
                     calls.add("heap", heap.group(1) + heap.group(2).toUpperCase(Locale.ROOT) + "i");
@@ -102,20 +102,20 @@ public abstract class ImportBase<S extends StackBase<S>> {
         }
 
         /** The official image reads the variable under another name. */
-        public static Word env(String name, String official) {
-            return new Word(name, "", (member, calls, value) -> calls.add("env", official, value));
+        public static OptionMapping env(String name, String official) {
+            return new OptionMapping(name, "", (member, calls, value) -> calls.add("env", official, value));
         }
 
         /** Sets the Bitnami chart's default, which needs no call. */
-        public Word inChart(String value) {
-            return new Word(name, value, option);
+        public OptionMapping inChart(String value) {
+            return new OptionMapping(name, value, option);
         }
     }
 
     /** Adds the call, and notes what it cannot convert. */
     @FunctionalInterface
     public interface Option {
-        void say(Member member, Calls calls, String value);
+        void addCall(Member member, Calls calls, String value);
     }
 
     // ---- overridden by systems
@@ -160,12 +160,12 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     /** Whether the importer converts Service types to options. */
-    protected boolean saysTypes() {
+    protected boolean convertsServiceTypes() {
         return false;
     }
 
     /** Whether the stack generates a replacement for this container. */
-    protected boolean hasOwn(String container) {
+    protected boolean replacesContainer(String container) {
         return false;
     }
 
@@ -195,7 +195,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     /** Adds calls for what is not in variables or flags, such as certificates. */
-    protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {}
+    protected void addExtraCalls(Member member, Map<String, String> lines, Input input, Calls calls) {}
 
     /** Adds notes on settings that the stack manages. */
     protected void others(Set<String> settings, Calls calls) {}
@@ -206,7 +206,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
         return servers.name();
     }
 
-    boolean knows(List<Member> sets) {
+    boolean supports(List<Member> sets) {
         return fits(sets.get(0)) && new KnownCluster<>(this, sets).fits();
     }
 
@@ -215,8 +215,8 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     @Nullable
-    Word word(String name) {
-        for (Word word : words) {
+    OptionMapping mapping(String name) {
+        for (OptionMapping word : mappings) {
             if (word.name().equals(name)) {
                 return word;
             }
@@ -232,7 +232,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     S empty(String name, boolean ofRelease) {
         S empty = stack.apply(name);
         return ofRelease && takesOver != null
-                ? takesOver.apply(empty.image(made(empty).text("image")), BitnamiRelease.named(name))
+                ? takesOver.apply(empty.image(generated(empty).text("image")), BitnamiRelease.named(name))
                 : empty;
     }
 
@@ -242,7 +242,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     /** Whether the stack manages the variable, and so rejects every value for it. */
-    boolean hasOwnOf(Member member, String variable, String value) {
+    boolean managesVariable(Member member, String variable, String value) {
         S empty = stack.apply("a");
         S same = member.isBitnami() ? empty : empty.image(member.text("image"));
         long errors = errors(same);
@@ -256,7 +256,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     /** Returns what the stack generates when only its size is set. A takeover has different defaults. */
-    Member usual(KnownCluster<S> cluster) {
+    Member defaults(KnownCluster<S> cluster) {
         Member main = cluster.main();
         S usual = beside(empty(cluster.name(), main.isBitnami()).image(cluster.image()), cluster);
         usual = main.set().namespace().isEmpty()
@@ -265,14 +265,14 @@ public abstract class ImportBase<S extends StackBase<S>> {
         usual = main.memory().isEmpty() ? usual : usual.memory(main.memory());
         usual = main.storage().isEmpty() ? usual : usual.storage(main.storage());
         try {
-            return made(usual.replicas(main.replicas()));
+            return generated(usual.replicas(main.replicas()));
         } catch (InvalidStackException unusable) {
             // The user sees these errors when running the printed script.
-            return made(empty(cluster.name(), main.isBitnami()));
+            return generated(empty(cluster.name(), main.isBitnami()));
         }
     }
 
-    static Member made(StackBase<?> stack) {
+    static Member generated(StackBase<?> stack) {
         List<Workload> made = Workload.statefulSetsIn(
                 Lint.of().text("usual", stack.yaml()).run().documents());
         return Member.of(made.get(made.size() - 1), List.of());

@@ -1,6 +1,6 @@
 package dev.statefulstack.adopt;
 
-import dev.statefulstack.manifest.BesideStack;
+import dev.statefulstack.manifest.RemainingObjects;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Inventory;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The input manifests, and which of them no stack replaces yet. */
 public final class Input {
     private final Set<Document> rest;
-    private final BesideStack besides;
+    private final RemainingObjects besides;
 
     // Indexes, because a folder may have thousands of StatefulSets.
     private final Map<String, List<Document>> byKind = new HashMap<>();
@@ -34,7 +34,7 @@ public final class Input {
 
     Input(List<Document> documents) {
         this.rest = new LinkedHashSet<>(documents);
-        this.besides = new BesideStack(documents);
+        this.besides = new RemainingObjects(documents);
         List<Workload> all = Workload.statefulSetsIn(documents);
         PodIndex pods = new PodIndex(all);
         names = new ServiceNames(all);
@@ -53,7 +53,7 @@ public final class Input {
     }
 
     /** The objects of a kind in the StatefulSet's namespace. */
-    public List<Document> beside(Workload set, String kind) {
+    public List<Document> inNamespaceOf(Workload set, String kind) {
         return byKind.getOrDefault(set.namespace() + " " + kind, List.of());
     }
 
@@ -68,7 +68,7 @@ public final class Input {
     }
 
     /** The object of that name in the StatefulSet's namespace, or null if it is not in the input. */
-    public @Nullable Document beside(Workload set, String kind, String name) {
+    public @Nullable Document inNamespaceOf(Workload set, String kind, String name) {
         return byName.get(set.namespace() + " " + kind + " " + name);
     }
 
@@ -123,7 +123,7 @@ public final class Input {
         Nodes.items(node).forEach(item -> outdated(document, item, texts));
         for (Workload set : names.outdatedIn(Nodes.text(node), document.namespace())) {
             texts.add(document + ": the first pod of " + set.name() + " will be " + set.firstPod() + "."
-                    + names.now(set));
+                    + names.newName(set));
         }
     }
 }

@@ -52,11 +52,11 @@ public final class KnownCluster<S extends StackBase<S>> {
         }
         return !main.isGenerated()
                 || !system.hasOneCommand()
-                || main.command("command").equals(system.usual(this).command("command"));
+                || main.command("command").equals(system.defaults(this).command("command"));
     }
 
     Calls calls(Input input) {
-        Member usual = system.usual(this);
+        Member usual = system.defaults(this);
         Calls calls = new Calls(system.name(), name);
         CommonOptions common = new CommonOptions(main, calls);
         calls.addText("namespace", main.set().namespace());
@@ -74,13 +74,13 @@ public final class KnownCluster<S extends StackBase<S>> {
         new KnownSettings(system, main, usual, input, calls).add(input);
         for (ServiceDocument service : input.servicesOf(main.set())) {
             String type = service.text("type");
-            if (!service.document().isGenerated() && !type.matches("|ClusterIP") && !system.saysTypes()) {
+            if (!service.document().isGenerated() && !type.matches("|ClusterIP") && !system.convertsServiceTypes()) {
                 calls.note("the type " + type + " of the Service " + service.name()
                         + ": set it with .edit(Service.class, ...), or external clients lose access");
             }
         }
         // Objects read from a Kubernetes cluster have a uid; those from helm template do not.
-        boolean fresh = input.beside(main.set(), "Secret").stream()
+        boolean fresh = input.inNamespaceOf(main.set(), "Secret").stream()
                 .anyMatch(secret -> Nodes.find(secret.root(), "metadata", "uid") == null);
         if (main.isBitnami() && fresh) {
             calls.note(
@@ -91,7 +91,7 @@ public final class KnownCluster<S extends StackBase<S>> {
             calls.note(
                     "monitoring: call .monitoring(Prometheus.operator(label, value)) for metrics, alerts and a dashboard");
         }
-        common.place(input);
+        common.scheduling(input);
         input.replaceRelease(main.set(), main.label("instance"));
         return calls;
     }
@@ -102,7 +102,7 @@ public final class KnownCluster<S extends StackBase<S>> {
             return main.text("image");
         }
         ImageReference official =
-                Objects.requireNonNull(ImportBase.made(system.empty(name, true)).image());
+                Objects.requireNonNull(ImportBase.generated(system.empty(name, true)).image());
         // Keeps the tag's prefix and suffix: v3.6.4, 4.3.2-management.
         return official.repository() + ":"
                 + String.valueOf(official.tag()).replace(String.valueOf(official.version()), system.version(main));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class KnownSettings {
     private final ImportBase<?> system;
     private final Member member;
-    private final Member usual;
+    private final Member defaults;
     private final Calls calls;
     private final boolean ofChart;
     private final MemberTexts texts;
@@ -31,7 +31,7 @@ final class KnownSettings {
     KnownSettings(ImportBase<?> system, Member member, Member usual, Input input, Calls calls) {
         this.system = system;
         this.member = member;
-        this.usual = usual;
+        this.defaults = usual;
         this.calls = calls;
         this.ofChart = member.isBitnami();
         this.texts = new MemberTexts(member, input, calls);
@@ -39,10 +39,10 @@ final class KnownSettings {
     }
 
     void add(Input input) {
-        Map<String, String> stack = values(usual);
+        Map<String, String> stack = values(defaults);
         Map<String, String> own = values(member);
         if (ofChart) {
-            lines.putAll(system.linesOfRelease(member, usual, input, calls));
+            lines.putAll(system.linesOfRelease(member, defaults, input, calls));
         }
         // Keeps the order, because a variable may refer to earlier ones.
         for (MapNode variable : Nodes.maps(member.container(), "env")) {
@@ -66,14 +66,14 @@ final class KnownSettings {
                 calls.add("config", key, value);
             }
         });
-        system.more(member, lines, input, calls);
+        system.addExtraCalls(member, lines, input, calls);
         stack.keySet().removeAll(own.keySet());
         others.addAll(stack.keySet());
-        if (!member.command("command").equals(usual.command("command"))) {
+        if (!member.command("command").equals(defaults.command("command"))) {
             others.add("command");
         }
         for (MapNode mount : Nodes.maps(member.container(), "volumeMounts")) {
-            if (!Nodes.holds(usual.container(), Nodes.text(mount, "mountPath"))) {
+            if (!Nodes.contains(defaults.container(), Nodes.text(mount, "mountPath"))) {
                 others.add(Nodes.text(mount, "mountPath"));
             }
         }
@@ -91,10 +91,10 @@ final class KnownSettings {
     }
 
     private void reference(String name, MapNode variable, MapNode source) {
-        if ((ofChart && system.isOfChart(name)) || system.secret(name, source, calls) || usual.variable(name) != null) {
+        if ((ofChart && system.isOfChart(name)) || system.secret(name, source, calls) || defaults.variable(name) != null) {
             return;
         }
-        if (name.contains(".") || system.hasOwnOf(member, name, "1")) {
+        if (name.contains(".") || system.managesVariable(member, name, "1")) {
             others.add(name);
         } else {
             contents.variable(variable);
@@ -102,7 +102,7 @@ final class KnownSettings {
     }
 
     private void variable(String name, String value) {
-        if (system.hasOwnOf(member, name, value)) {
+        if (system.managesVariable(member, name, value)) {
             others.add(name);
         } else {
             texts.env(name, value);
@@ -129,13 +129,13 @@ final class KnownSettings {
     }
 
     private void add(String name, String value, @Nullable String usually) {
-        ImportBase.Word word = system.word(name);
+        ImportBase.OptionMapping word = system.mapping(name);
         String line = system.line(name, ofChart);
         if (value.equals(ofChart && word != null ? word.ofChart() : usually)) {
             return;
         }
         if (word != null) {
-            word.option().say(member, calls, value);
+            word.option().addCall(member, calls, value);
         } else if (line != null) {
             lines.put(line, value);
         } else if (usually != null && !ofChart) {
@@ -143,7 +143,7 @@ final class KnownSettings {
         } else if (name.startsWith("--")) {
             String variable = system.variable(name);
             if (variable.isEmpty()) {
-                calls.lacks("the argument " + name);
+                calls.noteUnsupported("the argument " + name);
             } else {
                 variable(variable, value);
             }

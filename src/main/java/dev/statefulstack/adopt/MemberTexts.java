@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberTexts {
     /** The limit of {@code Map.of}. */
-    private static final int MOST_LISTS = 10;
+    private static final int MAX_LISTS = 10;
 
     private static final String BEGIN = "(?<![A-Za-z0-9_.-])";
 
@@ -90,7 +90,7 @@ final class MemberTexts {
             String prefix = found.before().isEmpty() ? "" : Calls.call("prefix", renamed(found.before()));
             calls.add("env", name, new Calls.Code(found.peers() + prefix + suffix(found)));
         } else if (isAboutService(name) && value.equals(set.serviceName())) {
-            calls.add("env", name, input.names().now(set));
+            calls.add("env", name, input.names().newName(set));
         } else {
             calls.add("env", name, renamed(value));
         }
@@ -119,7 +119,7 @@ final class MemberTexts {
         StringJoiner marks = new StringJoiner(", ", "Map.of(", ")");
         String rest = text;
         int lists = 0;
-        for (MemberList found = list(rest); found != null && lists < MOST_LISTS; found = list(rest)) {
+        for (MemberList found = list(rest); found != null && lists < MAX_LISTS; found = list(rest)) {
             String mark = "members" + (lists == 0 ? "" : String.valueOf(lists + 1));
             marked.append(renamed(found.before())).append("@{").append(mark).append('}');
             marks.add('"' + mark + "\", " + found.peers());
@@ -198,12 +198,12 @@ final class MemberTexts {
         for (String variable : services) {
             renamed = renamed.replaceAll(
                     "\\$[({]?" + variable + "\\b[)}]?" + ServiceNames.domain(set.namespace()),
-                    Matcher.quoteReplacement(input.names().now(set)));
+                    Matcher.quoteReplacement(input.names().newName(set)));
         }
-        Workload left = input.names().left(renamed, set.namespace());
+        Workload left = input.names().stillReferenced(renamed, set.namespace());
         if (left != null) {
             calls.note("the name " + left.serviceName() + " in a string: if it refers to the Service, change it to "
-                    + input.names().now(left));
+                    + input.names().newName(left));
         }
         return renamed;
     }

@@ -41,7 +41,7 @@ final class ServiceNames {
     }
 
     /** The Service's name after the migration. */
-    String now(Workload set) {
+    String newName(Workload set) {
         return kept.getOrDefault(set.document(), Identity.headless(set.name()));
     }
 
@@ -71,17 +71,17 @@ final class ServiceNames {
      */
     private String renamed(String text, Workload set, boolean own, boolean alone) {
         String old = Pattern.quote(set.serviceName()) + END;
-        String renamed = replace(text, Pattern.quote(set.name()) + "-(?:[0-9]+|\\{[0-9.]+})\\.", old, now(set));
+        String renamed = replace(text, Pattern.quote(set.name()) + "-(?:[0-9]+|\\{[0-9.]+})\\.", old, newName(set));
         if (own) {
-            renamed = replace(renamed, SELF, old, now(set));
+            renamed = replace(renamed, SELF, old, newName(set));
         }
         // A stack's client Service has the StatefulSet's name, so that name stays valid for clients.
         boolean isForClients = set.serviceName().equals(set.name());
         if (alone && (own || !isForClients)) {
-            renamed = replace(renamed, BEGIN, old + domain(set.namespace()), now(set));
-            renamed = replace(renamed, BEGIN, old + "(?=:[0-9]{2,5}(?![0-9.]))", now(set));
+            renamed = replace(renamed, BEGIN, old + domain(set.namespace()), newName(set));
+            renamed = replace(renamed, BEGIN, old + "(?=:[0-9]{2,5}(?![0-9.]))", newName(set));
         }
-        return alone && !isForClients && text.equals(set.serviceName()) && text.contains("-") ? now(set) : renamed;
+        return alone && !isForClients && text.equals(set.serviceName()) && text.contains("-") ? newName(set) : renamed;
     }
 
     /** A lookahead that only a Service name satisfies: {@code .svc}, or a namespace. */
@@ -94,7 +94,7 @@ final class ServiceNames {
 
     /** The StatefulSet whose removed Service the text may still refer to, or null. */
     @Nullable
-    Workload left(String renamed, String namespace) {
+    Workload stillReferenced(String renamed, String namespace) {
         for (Workload set : namedIn(renamed, namespace, null)) {
             boolean isRemoved =
                     !set.serviceName().equals(set.name()) && set.serviceName().contains("-");
@@ -114,7 +114,7 @@ final class ServiceNames {
         for (String word : new HashSet<>(List.of(NO_NAME.split(text)))) {
             for (Workload set :
                     word.isEmpty() ? List.<Workload>of() : sets.getOrDefault(namespace + " " + word, List.of())) {
-                if (!now(set).equals(word)) {
+                if (!newName(set).equals(word)) {
                     named.add(reader != null && reader.document() == set.document() ? 0 : named.size(), set);
                 }
             }

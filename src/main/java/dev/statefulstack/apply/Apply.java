@@ -2,7 +2,7 @@ package dev.statefulstack.apply;
 
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.secrets.SecretPlan;
 import dev.statefulstack.secrets.SecretStatus.State;
@@ -27,13 +27,13 @@ public final class Apply {
 
     private final Cluster cluster;
     private final Kube kube;
-    private final List<SystemRules> systems;
+    private final List<SystemComparison> systems;
     private final Options options;
     private final User user;
     private final PrintStream out;
     private volatile boolean isInterrupted;
 
-    public Apply(Cluster cluster, List<SystemRules> systems, Options options, User user, PrintStream out) {
+    public Apply(Cluster cluster, List<SystemComparison> systems, Options options, User user, PrintStream out) {
         this.cluster = cluster;
         this.systems = systems;
         this.options = options;

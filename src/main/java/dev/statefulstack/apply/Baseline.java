@@ -39,7 +39,7 @@ record Baseline(Snapshot objects, List<Integer> accepted) {
 
     static Baseline of(byte[] bytes) throws IOException {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-            String text = new String(in.readNBytes(YamlReader.mostBytes()), StandardCharsets.UTF_8);
+            String text = new String(in.readNBytes(YamlReader.maxBytes()), StandardCharsets.UTF_8);
             int end = text.indexOf('\n') + 1;
             List<Integer> accepted = Arrays.stream(text.substring(0, end).strip().split(" ", -1))
                     .filter(index -> !index.isEmpty())

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * ConfigMaps is not enough to make {@code apply} run or skip a step.
  */
 final class Journal {
-    private static final String LABEL = Labels.OWN + "apply";
+    private static final String LABEL = Labels.PREFIX + "apply";
     private static final String HMAC = "HmacSHA256";
     private static final int KEY_BYTES = 32;
 

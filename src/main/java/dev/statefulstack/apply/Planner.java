@@ -5,7 +5,7 @@ import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -31,10 +31,10 @@ final class Planner {
     private final Cluster cluster;
     private final Kube kube;
     private final Target target;
-    private final List<SystemRules> systems;
+    private final List<SystemComparison> systems;
     private final KubernetesVersion version;
 
-    Planner(Cluster cluster, Kube kube, Target target, List<SystemRules> systems) {
+    Planner(Cluster cluster, Kube kube, Target target, List<SystemComparison> systems) {
         this.cluster = cluster;
         this.kube = kube;
         this.target = target;

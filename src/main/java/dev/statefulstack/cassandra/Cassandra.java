@@ -1,7 +1,7 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.rules.ForProduct;
@@ -13,8 +13,8 @@ import java.util.List;
 public final class Cassandra {
     /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
     private static final class Rules {
-        static final List<Check> ALL =
-                List.of(new SeedRules(), new NodeRules(), new LifecycleRules(), new ServiceRules());
+        static final List<ManifestCheck> ALL =
+                List.of(new SeedCheck(), new NodeCheck(), new LifecycleCheck(), new ServiceCheck());
 
         private Rules() {}
     }
@@ -22,16 +22,16 @@ public final class Cassandra {
     public static final SystemSpec SPEC = SystemSpec.of("cassandra")
             .releases(CassandraImage.RELEASES)
             .data(CassandraImage.DATA, "data_file_directories", "cassandra.storagedir")
-            .endings(
+            .fatalMessages(
                     // apache/cassandra StorageService.checkForEndpointCollision.
-                    new Ending(
+                    new FatalMessage(
                             "already exists, cancelling join",
                             "the ring still contains the node that had this address and lost its data. Remove it with"
                                     + " nodetool removenode and the host id of the down node; then the pod joins",
                             "nodetool",
                             "status"),
                     // apache/cassandra SystemKeyspace.checkHealth.
-                    new Ending(
+                    new FatalMessage(
                             "Saved cluster name",
                             "the data belongs to a cluster with another name. Set CASSANDRA_CLUSTER_NAME to the"
                                     + " saved name, which is the first in the message. A cluster with data cannot be"
@@ -39,7 +39,7 @@ public final class Cassandra {
                             "nodetool",
                             "describecluster"),
                     // apache/cassandra Gossiper.doShadowRound.
-                    new Ending(
+                    new FatalMessage(
                             "Unable to gossip with any",
                             "no seed node responded within a minute. On the first start of all pods, this resolves"
                                     + " itself. Otherwise CASSANDRA_SEEDS must list running pods by their full DNS"
@@ -47,23 +47,23 @@ public final class Cassandra {
                             "nodetool",
                             "status"),
                     // apache/cassandra StartupChecks.checkDatacenter, checkRack.
-                    new Ending(
+                    new FatalMessage(
                             "Cannot start node if snitch's",
                             "the datacenter or rack name has changed. Set CASSANDRA_DC and"
                                     + " CASSANDRA_RACK to the names after \"previous\" and CASSANDRA_ENDPOINT_SNITCH"
                                     + " to its old value: SimpleSnitch always reports datacenter1 and rack1",
                             "nodetool",
                             "status"))
-            .beginning("", ".storage(\"200Gi\")", ".memory(\"16Gi\")")
+            .projectDefaults("", ".storage(\"200Gi\")", ".memory(\"16Gi\")")
             .check(new ForProduct(Cassandra::isNode, Cassandra::rules))
-            .questions((set, pod) -> List.of(CassandraDiagnosis.health(set)))
+            .healthChecks((set, pod) -> List.of(CassandraDiagnosis.health(set)))
             .logMessages(CassandraDiagnosis.logMessages())
             .recovery(CassandraDiagnosis::recovery)
             .changes(new CassandraChange());
 
     private Cassandra() {}
 
-    static List<Check> rules() {
+    static List<ManifestCheck> rules() {
         return Rules.ALL;
     }
 

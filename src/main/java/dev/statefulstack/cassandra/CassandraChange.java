@@ -9,7 +9,7 @@ import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
@@ -30,12 +30,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Cassandra's rules for {@code plan}: how a change of the manifests affects a running cluster. */
-public final class CassandraChange implements SystemRules {
+public final class CassandraChange implements SystemComparison {
     private static final Rule FIXED = Rule.error(
             "cassandra-immutable-changed",
             "a node stores this value at its first start, and does not start with a different one",
             "apache/cassandra db/SystemKeyspace.java, service/StorageService.java, service/StartupChecks.java");
-    private static final Rule NEW_SEED = TopologyChecks.NEW_SEED;
+    private static final Rule NEW_SEED = TopologyValidator.NEW_SEED;
     private static final Rule DOWN = Rule.warning(
             "cassandra-scale-down",
             "a node that is not decommissioned stays in the ring as down, and its data has one replica fewer",
@@ -230,7 +230,7 @@ public final class CassandraChange implements SystemRules {
     private static void fixed(StatefulSetPair set, Node before, Node after, Verdicts verdicts) {
         for (Map.Entry<String, String> variable : FIXED_VARIABLES.entrySet()) {
             String name = variable.getKey();
-            if (before.isUnseen(name) || after.isUnseen(name)) {
+            if (before.mayBeSetElsewhere(name) || after.mayBeSetElsewhere(name)) {
                 continue;
             }
             String old = fixed(before, name, variable.getValue());
@@ -280,7 +280,7 @@ public final class CassandraChange implements SystemRules {
     /** Plans an upgrade that cannot be rolled back without a snapshot. */
     private static void newer(
             StatefulSetPair set, Node before, Node after, Version was, Version is, Verdicts verdicts) {
-        boolean repairs = is.isAtLeast(CassandraImage.REPAIRS_ITSELF) && !was.isAtLeast(CassandraImage.REPAIRS_ITSELF);
+        boolean repairs = is.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR) && !was.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
         if (!repairs && is.major() == was.major()) {
             return;
         }
@@ -308,7 +308,7 @@ public final class CassandraChange implements SystemRules {
     private static void image(StatefulSetPair set, Node before, Node after, Verdicts verdicts) {
         Version was = version(before);
         Version is = version(after);
-        String refusal = was == null || is == null ? "" : CassandraImage.RELEASES.refusal(was, is);
+        String refusal = was == null || is == null ? "" : CassandraImage.RELEASES.unsupportedUpgradeFix(was, is);
         if (!refusal.isEmpty()) {
             verdicts.add(
                     Effect.AT_RISK,
@@ -325,11 +325,11 @@ public final class CassandraChange implements SystemRules {
                     OLDER,
                     set.image(CassandraPlanner.CONTAINER, before, after),
                     "Cassandra " + was + " -> " + is,
-                    goingBack(was, is));
+                    downgradeFix(was, is));
         }
     }
 
-    private static String goingBack(Version was, Version is) {
+    private static String downgradeFix(Version was, Version is) {
         String snapshot = "restore a snapshot that was taken before the upgrade, into a new cluster";
         return was.major() == FIRST_WITH_MODE.major() && is.major() == FIRST_WITH_MODE.major() - 1
                 ? "a downgrade works while storage_compatibility_mode in cassandra.yaml is CASSANDRA_4, the image's default; if it is"

@@ -46,7 +46,7 @@ final class CassandraConfig {
     static final String REPAIR_TABLES = "-Dcassandra.autorepair.enable=true";
 
     /** The default authenticator, which admits everyone. Source: apache/cassandra conf/cassandra.yaml, authenticator. */
-    static final String NO_USERS = "AllowAllAuthenticator";
+    static final String ALLOW_ALL_AUTHENTICATOR = "AllowAllAuthenticator";
 
     /** The prefix of a system property that overrides a key of {@code cassandra.yaml}. */
     static final String SETTING = "-Dcassandra.settings.";
@@ -148,18 +148,18 @@ final class CassandraConfig {
     }
 
     /** The fix for setting a computed key or a key nested in it; null if the key is not computed. */
-    static @Nullable String insteadOf(String key) {
+    static @Nullable String fixForComputedKey(String key) {
         int dot = key.indexOf('.');
         return COMPUTED.get(dot < 0 ? key : key.substring(0, dot));
     }
 
     /** The fix for setting a computed variable; null if the variable is not computed. */
-    static @Nullable String insteadOfVariable(String name) {
+    static @Nullable String fixForComputedVariable(String name) {
         return COMPUTED_VARIABLES.get(name);
     }
 
     /** The fix for a variable that the image ignores; null if the image reads it. */
-    static @Nullable String insteadOfUnknown(String name) {
+    static @Nullable String fixForUnknownVariable(String name) {
         if (!name.startsWith(PREFIX) || KNOWN.contains(name) || COMPUTED_VARIABLES.containsKey(name)) {
             return null;
         }
@@ -180,7 +180,7 @@ final class CassandraConfig {
         if (key.isEmpty() || key.startsWith(".") || key.endsWith(".") || key.contains("..")) {
             return false;
         }
-        return Names.holdsOnly(key, "._");
+        return Names.containsOnly(key, "._");
     }
 
     /** Parses a duration in days, hours, minutes or seconds; 0 if it is malformed. */

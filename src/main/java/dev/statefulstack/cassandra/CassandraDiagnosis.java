@@ -1,7 +1,7 @@
 package dev.statefulstack.cassandra;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.change.Recovery;
@@ -32,8 +32,8 @@ final class CassandraDiagnosis {
         };
     }
 
-    static Health health(Workload set) {
-        return Health.of(
+    static HealthCheck health(Workload set) {
+        return HealthCheck.of(
                 Nodes.text(node(set).container(), "name"),
                 List.of("nodetool", "status"),
                 "Status=Up/Down",

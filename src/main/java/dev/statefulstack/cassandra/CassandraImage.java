@@ -26,14 +26,14 @@ public final class CassandraImage {
      * The first version with automated repair. Source: cassandra-all-5.0.8.jar has the classes of
      * CEP-37, and that of 5.0.7 has none.
      */
-    static final Version REPAIRS_ITSELF = Version.of(5, 0, 8);
+    static final Version FIRST_WITH_AUTO_REPAIR = Version.of(5, 0, 8);
 
     /** A major version works with the one before it. Source: Apache Cassandra, release lifecycle. */
     static final Releases RELEASES = Releases.of("cassandra:%s", "apache-cassandra", "4.1")
             .series("4.1.12", "")
             .series("5.0.9", "")
-            .way("3.0", "4.0")
-            .way("4.0", "5.0");
+            .upgradePath("3.0", "4.0")
+            .upgradePath("4.0", "5.0");
 
     /** The image's user and group. Source: docker-library/cassandra, 5.0/Dockerfile. */
     static final long USER = 999;

@@ -10,16 +10,16 @@ public final class CassandraImport extends ImportBase<CassandraStack> {
                 CassandraStack::named,
                 CassandraStack::takesOver,
                 "CASSANDRA_.*|HEAP_NEWSIZE",
-                Word.of(CassandraConfig.CLUSTER_NAME, "clusterName").inChart("cassandra"),
+                OptionMapping.of(CassandraConfig.CLUSTER_NAME, "clusterName").inChart("cassandra"),
                 dataCenter(CassandraConfig.DATA_CENTER),
                 dataCenter("CASSANDRA_DATACENTER").inChart("datacenter1"),
-                Word.number(CassandraConfig.NUM_TOKENS, "numTokens").inChart("256"),
-                Word.heap("MAX_HEAP_SIZE"));
+                OptionMapping.number(CassandraConfig.NUM_TOKENS, "numTokens").inChart("256"),
+                OptionMapping.heap("MAX_HEAP_SIZE"));
     }
 
     /** SimpleSnitch ignores the variable, and always stores datacenter1. */
-    private static Word dataCenter(String variable) {
-        return new Word(variable, "", (member, calls, value) -> {
+    private static OptionMapping dataCenter(String variable) {
+        return new OptionMapping(variable, "", (member, calls, value) -> {
             if (!member.env(CassandraConfig.SNITCH).equals("SimpleSnitch")) {
                 calls.add("dataCenter", value);
             }

@@ -9,7 +9,7 @@ import java.util.List;
 final class CassandraOptions {
     static final Option<NamedImage<CassandraImage>> IMAGE = Option.of("image");
     static final Option<String> CLUSTER_NAME = Option.of("clusterName");
-    static final Option<Integer> FOUNDING_REPLICAS = Option.of("initialReplicas");
+    static final Option<Integer> INITIAL_REPLICAS = Option.of("initialReplicas");
     static final Option<Integer> NUM_TOKENS = Option.of("numTokens");
     static final Option<String> HEAP = Option.of("heap");
     static final Option<KeyValue> CONFIG = Option.of("config");

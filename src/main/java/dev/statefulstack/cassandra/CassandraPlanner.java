@@ -98,14 +98,14 @@ final class CassandraPlanner {
         List<ServicePlan> clients = new ArrayList<>();
         List<Safeguards> guards = new ArrayList<>();
         for (Layout.Center center : layout.centers()) {
-            for (Layout.Part part : center.parts()) {
-                groups.add(group(center, part, isInWaves(settings) ? groups.size() + 1 : 0));
+            for (Layout.RackPods part : center.parts()) {
+                groups.add(group(center, part, usesSyncWaves(settings) ? groups.size() + 1 : 0));
             }
             members.add(new ServicePlan(
-                    Identity.headless(center.object()), ServicePlan.Kind.MEMBERS, center.role(), ports));
-            clients.add(new ServicePlan(center.object(), ServicePlan.Kind.CLIENTS, center.role(), List.of(CQL)));
+                    Identity.headless(center.objectName()), ServicePlan.Kind.MEMBERS, center.role(), ports));
+            clients.add(new ServicePlan(center.objectName(), ServicePlan.Kind.CLIENTS, center.role(), List.of(CQL)));
             // Any two nodes of a datacenter can share replicas, whatever their racks, so only one may be evicted at a time.
-            guards.add(new Safeguards(center.object(), center.role(), ports, 1));
+            guards.add(new Safeguards(center.objectName(), center.role(), ports, 1));
         }
         members.addAll(clients);
         ConfigData logging = new ConfigData(
@@ -123,13 +123,13 @@ final class CassandraPlanner {
     /** The automated repair settings, which work only in the file; null if repairs are off. Tested with 5.0.9. */
     private @Nullable String repairs() {
         String interval = settings.options().find(CassandraOptions.REPAIR_INTERVAL);
-        return interval == null || !repairsItself()
+        return interval == null || !supportsAutoRepair()
                 ? null
                 : Template.load("cassandra/auto-repair.yaml").fill("interval", interval);
     }
 
-    private boolean repairsItself() {
-        return version.isAtLeast(CassandraImage.REPAIRS_ITSELF);
+    private boolean supportsAutoRepair() {
+        return version.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
     }
 
     private String logging() {
@@ -137,11 +137,11 @@ final class CassandraPlanner {
     }
 
     /** Whether Argo CD updates the racks one at a time. */
-    static boolean isInWaves(Settings settings) {
+    static boolean usesSyncWaves(Settings settings) {
         return settings.options().find(CassandraOptions.SYNC_WAVES) != null;
     }
 
-    private Group group(Layout.Center center, Layout.Part part, int wave) {
+    private Group group(Layout.Center center, Layout.RackPods part, int wave) {
         Container container = new Container(
                 CONTAINER,
                 settings.image(),
@@ -151,7 +151,7 @@ final class CassandraPlanner {
                 new Container.Security(settings.user(CassandraImage.USER), true));
         Storage.Claim data = settings.claim("data", CassandraImage.DATA);
         Storage storage = new Storage(
-                List.of(settings.release() == null ? data : data.inFolder(BitnamiChart.DATA_FOLDER)),
+                List.of(settings.release() == null ? data : data.withSubPath(BitnamiChart.DATA_FOLDER)),
                 CassandraImage.scratch(repairs()),
                 List.of(new Storage.Files(
                         "logging",
@@ -178,7 +178,7 @@ final class CassandraPlanner {
     private Container.Command start(Layout.Center center) {
         String script = Template.load("cassandra/ipv6.sh").fill();
         if (!"false".equals(config(settings).get("auto_bootstrap"))) {
-            String members = settings.dns().service(Identity.headless(center.object()));
+            String members = settings.dns().service(Identity.headless(center.objectName()));
             script += Template.load("cassandra/start.sh").fill("data", CassandraImage.DATA, "members", members);
         }
         script += Template.load("cassandra/restart.sh").fill("data", CassandraImage.DATA, "logs", CassandraImage.LOGS);
@@ -206,10 +206,10 @@ final class CassandraPlanner {
         return BootstrapGate.orderedProbe(CassandraImage.DATA, port, port.equals(CQL));
     }
 
-    private List<Env> env(Layout.Center center, Layout.Part part) {
+    private List<Env> env(Layout.Center center, Layout.RackPods part) {
         Memory memory = Memory.of(settings);
         List<Env> env = new ArrayList<>();
-        env.add(Env.ownName());
+        env.add(Env.podName());
         env.add(new Env(OWN_ADDRESS, Env.Self.ADDRESS));
         env.add(Env.of(CassandraConfig.SEEDS, seeds));
         env.add(Env.of(CassandraConfig.CLUSTER_NAME, clusterName()));
@@ -247,12 +247,12 @@ final class CassandraPlanner {
     static ClientNeeds clientNeeds(Settings settings) {
         Map<String, String> config = config(settings);
         String authenticator = config.getOrDefault(
-                "authenticator", config.getOrDefault("authenticator.class_name", CassandraConfig.NO_USERS));
+                "authenticator", config.getOrDefault("authenticator.class_name", CassandraConfig.ALLOW_ALL_AUTHENTICATOR));
         return new ClientNeeds(
                 null,
                 "true".equals(config.get("client_encryption_options.enabled")),
                 null,
-                authenticator.endsWith(CassandraConfig.NO_USERS) ? null : Collections.emptyMap(),
+                authenticator.endsWith(CassandraConfig.ALLOW_ALL_AUTHENTICATOR) ? null : Collections.emptyMap(),
                 null);
     }
 
@@ -261,7 +261,7 @@ final class CassandraPlanner {
         if (!version.isAtLeast(CassandraImage.CAPS_DIRECT_MEMORY)) {
             options.add("-XX:MaxDirectMemorySize=" + Memory.text(memory.direct()));
         }
-        if (repairsItself()) {
+        if (supportsAutoRepair()) {
             options.add(CassandraConfig.REPAIR_TABLES);
         }
         if (agent != null) {

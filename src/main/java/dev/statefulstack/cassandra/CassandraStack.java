@@ -1,10 +1,10 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
@@ -68,13 +68,13 @@ public final class CassandraStack extends StackBase<CassandraStack> {
      * first pod of up to three racks is a seed, but never all pods.
      */
     public CassandraStack initialReplicas(int replicas) {
-        return set(CassandraOptions.FOUNDING_REPLICAS, replicas);
+        return set(CassandraOptions.INITIAL_REPLICAS, replicas);
     }
 
     /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
     @Deprecated
     public CassandraStack foundingReplicas(int replicas) {
-        return set(CassandraOptions.FOUNDING_REPLICAS.called("foundingReplicas"), replicas);
+        return set(CassandraOptions.INITIAL_REPLICAS.called("foundingReplicas"), replicas);
     }
 
     /** Sets {@code cluster_name}. Nodes join only a cluster with the same name. Default: the stack's name. */
@@ -186,7 +186,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
 
     /** Disables automated repair. Use it if you schedule {@code nodetool repair} or Reaper yourself. */
     public CassandraStack withoutRepairs() {
-        return forget(CassandraOptions.REPAIR_INTERVAL);
+        return unset(CassandraOptions.REPAIR_INTERVAL);
     }
 
     /**
@@ -257,7 +257,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     private static String contactPoint(Settings settings, Layout.Center center) {
-        return settings.dns().service(center.object()) + ":" + CassandraPlanner.CQL.number();
+        return settings.dns().service(center.objectName()) + ":" + CassandraPlanner.CQL.number();
     }
 
     /** Keeps a null array as one null argument, so that validation reports it. */
@@ -276,7 +276,7 @@ public final class CassandraStack extends StackBase<CassandraStack> {
                 .reset(
                         CassandraOptions.RACKS,
                         CassandraOptions.LATER_RACKS,
-                        CassandraOptions.FOUNDING_REPLICAS,
+                        CassandraOptions.INITIAL_REPLICAS,
                         CassandraOptions.EXTERNAL_SEEDS,
                         CassandraOptions.SYNC_WAVES,
                         CassandraOptions.HEAP)
@@ -305,11 +305,11 @@ public final class CassandraStack extends StackBase<CassandraStack> {
 
     @Override
     protected List<Rule> rules() {
-        return Rule.in(TopologyChecks.class, CassandraChecks.class, SettingRules.class);
+        return Rule.in(TopologyValidator.class, CassandraValidator.class, SettingRules.class);
     }
 
     @Override
-    protected SystemRules changes() {
+    protected SystemComparison changes() {
         return Cassandra.SPEC.changes();
     }
 
@@ -319,19 +319,19 @@ public final class CassandraStack extends StackBase<CassandraStack> {
     }
 
     @Override
-    protected List<Check> checks() {
+    protected List<ManifestCheck> checks() {
         return Cassandra.rules();
     }
 
     @Override
-    protected List<Check> systems() {
+    protected List<ManifestCheck> systems() {
         return List.of(Cassandra.SPEC.check());
     }
 
     @Override
     protected void check(Settings settings, Report report) {
-        new TopologyChecks(settings, report).run();
-        new CassandraChecks(settings, report).run();
+        new TopologyValidator(settings, report).run();
+        new CassandraValidator(settings, report).run();
     }
 
     @Override

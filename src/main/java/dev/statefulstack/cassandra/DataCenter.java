@@ -50,7 +50,7 @@ public final class DataCenter {
     /** Adds several racks that can run in any zone. */
     public DataCenter racks(String... names) {
         if (names == null) {
-            return with(Rack.ONLY, false);
+            return with(Rack.DEFAULT, false);
         }
         DataCenter changed = this;
         for (String rack : names) {
@@ -110,7 +110,7 @@ public final class DataCenter {
 
     /** The declared racks, or the default rack if there are none. */
     List<Rack> racks() {
-        return racks.isEmpty() ? List.of(Rack.ONLY) : racks;
+        return racks.isEmpty() ? List.of(Rack.DEFAULT) : racks;
     }
 
     /** The racks that the user named, as {@code east/r1}. */

@@ -4,7 +4,7 @@ import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Member;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -18,36 +18,36 @@ import org.jspecify.annotations.Nullable;
  * declared, every name includes datacenter and rack, so that adding another renames nothing.
  */
 record Layout(List<Center> centers) {
-    private static final String DATA_CENTER_LABEL = Labels.OWN + "dc";
-    private static final String RACK_LABEL = Labels.OWN + "rack";
+    private static final String DATA_CENTER_LABEL = Labels.PREFIX + "dc";
+    private static final String RACK_LABEL = Labels.PREFIX + "rack";
 
     /** Source: the image's cassandra-rackdc.properties. */
     static final String DEFAULT_DATA_CENTER = "dc1";
 
     /** The maximum number of seeds per datacenter. Source: DataStax documentation. */
-    private static final int MOST_SEEDS = 3;
+    private static final int MAX_SEEDS = 3;
 
     /**
      * A datacenter.
      *
-     * @param about the call that declared it, or null
-     * @param object the name of its client Service, PodDisruptionBudget and NetworkPolicy
+     * @param declaration the call that declared it, or null
+     * @param objectName the name of its client Service, PodDisruptionBudget and NetworkPolicy
      * @param declared whether object names include its name
      */
     record Center(
-            String name, @Nullable Setting<?> about, String object, boolean declared, Role role, List<Part> parts) {
+            String name, @Nullable Setting<?> declaration, String objectName, boolean declared, PodRole role, List<RackPods> parts) {
         int pods() {
             int pods = 0;
-            for (Part part : parts) {
+            for (RackPods part : parts) {
                 pods += part.identity.replicas();
             }
             return pods;
         }
 
-        int founders() {
+        int initialReplicas() {
             int founders = 0;
-            for (Part part : parts) {
-                founders += part.founders;
+            for (RackPods part : parts) {
+                founders += part.initialReplicas;
             }
             return founders;
         }
@@ -56,12 +56,12 @@ record Layout(List<Center> centers) {
     /**
      * The pods of one rack.
      *
-     * @param founders the number of its pods when the cluster was bootstrapped
+     * @param initialReplicas the number of its pods when the cluster was bootstrapped
      */
-    record Part(Rack rack, Identity identity, int founders) {
+    record RackPods(Rack rack, Identity identity, int initialReplicas) {
         /** The number of initial pods that still exist. */
-        int foundersLeft() {
-            return Math.min(founders, identity.replicas());
+        int remainingInitialReplicas() {
+            return Math.min(initialReplicas, identity.replicas());
         }
     }
 
@@ -81,7 +81,7 @@ record Layout(List<Center> centers) {
                     ? settings.options().setting(CassandraOptions.DATA_CENTER_NAME)
                     : settings.options()
                             .setting(
-                                    racks.get(racks.size() - 1).founding()
+                                    racks.get(racks.size() - 1).initial()
                                             ? CassandraOptions.RACKS
                                             : CassandraOptions.LATER_RACKS);
             centers.add(center(settings, only, about, !racks.isEmpty()));
@@ -93,17 +93,17 @@ record Layout(List<Center> centers) {
             Settings settings, DataCenter described, @Nullable Setting<?> about, boolean declared) {
         int pods = described.replicas() == null ? settings.replicas() : described.replicas();
         Integer founders = described.initialReplicas() == null
-                ? settings.options().find(CassandraOptions.FOUNDING_REPLICAS)
+                ? settings.options().find(CassandraOptions.INITIAL_REPLICAS)
                 : described.initialReplicas();
         int founding = founders == null ? pods : founders;
         String object = declared ? settings.name() + "-" + described.name() : settings.name();
-        Role role = declared ? Role.ALL.with(DATA_CENTER_LABEL, described.name()) : Role.ALL;
+        PodRole role = declared ? PodRole.ALL.with(DATA_CENTER_LABEL, described.name()) : PodRole.ALL;
 
         int foundingRacks = 0;
         for (Rack rack : described.racks()) {
-            foundingRacks += rack.founding() ? 1 : 0;
+            foundingRacks += rack.initial() ? 1 : 0;
         }
-        List<Part> parts = new ArrayList<>();
+        List<RackPods> parts = new ArrayList<>();
         int foundingRack = 0;
         for (Rack rack : described.racks()) {
             Identity identity = new Identity(
@@ -112,7 +112,7 @@ record Layout(List<Center> centers) {
                     Identity.headless(object),
                     share(pods, described.racks().size(), parts.size()),
                     settings.firstOrdinal());
-            parts.add(new Part(rack, identity, rack.founding() ? share(founding, foundingRacks, foundingRack++) : 0));
+            parts.add(new RackPods(rack, identity, rack.initial() ? share(founding, foundingRacks, foundingRack++) : 0));
         }
         return new Center(described.name(), about, object, declared, role, List.copyOf(parts));
     }
@@ -132,20 +132,20 @@ record Layout(List<Center> centers) {
     List<Member> seeds(Dns dns) {
         List<Member> seeds = new ArrayList<>();
         for (Center center : centers) {
-            List<Part> founding = new ArrayList<>();
+            List<RackPods> founding = new ArrayList<>();
             boolean pairs = true;
-            for (Part part : center.parts()) {
-                if (part.foundersLeft() > 0) {
+            for (RackPods part : center.parts()) {
+                if (part.remainingInitialReplicas() > 0) {
                     founding.add(part);
-                    pairs &= part.foundersLeft() > 1;
+                    pairs &= part.remainingInitialReplicas() > 1;
                 }
             }
             if (founding.size() == 1) {
-                Part only = founding.get(0);
-                int count = only.foundersLeft() >= 3 ? 2 : 1;
+                RackPods only = founding.get(0);
+                int count = only.remainingInitialReplicas() >= 3 ? 2 : 1;
                 seeds.addAll(only.identity().members(dns).subList(0, count));
             } else {
-                int most = pairs ? MOST_SEEDS : MOST_SEEDS - 1;
+                int most = pairs ? MAX_SEEDS : MAX_SEEDS - 1;
                 int count = Math.min(most, pairs ? founding.size() : founding.size() - 1);
                 for (int i = 0; i < count; i++) {
                     seeds.add(founding.get(i).identity().members(dns).get(0));

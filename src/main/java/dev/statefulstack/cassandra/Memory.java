@@ -40,7 +40,7 @@ record Memory(long heap, long direct) {
     }
 
     /** The largest heap that leaves enough, in MiB. */
-    static long mostHeap(long memory) {
+    static long maxHeap(long memory) {
         return memory / 5 * 4 / MIB - memory / 4 / MIB;
     }
 

@@ -37,7 +37,7 @@ final class Node extends ServerBase {
         return set().document();
     }
 
-    boolean isIn(Node other) {
+    boolean isInSameNamespace(Node other) {
         return set().namespace().equals(other.set().namespace());
     }
 

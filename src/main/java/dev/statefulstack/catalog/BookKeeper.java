@@ -1,6 +1,6 @@
 package dev.statefulstack.catalog;
 
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.plan.Version;
@@ -26,19 +26,19 @@ final class BookKeeper {
             .dataSince(Version.of(4, 18, 0), "/opt/bookkeeper/data")
             // apache/bookkeeper conf/bk_server.conf.
             .identities("BK_advertisedAddress", "BK_bookieId")
-            .alone(
+            .standalone(
                     "(?i)zk|zookeeper|metadata",
                     "keep one pod: the manifests name no metadata store, through which clients find the bookies. Set"
                             + " BK_metadataServiceUri")
-            .endings(
+            .fatalMessages(
                     // apache/bookkeeper LegacyCookieValidation.checkCookies; apache/pulsar issue 7653.
-                    new Ending(
+                    new FatalMessage(
                             "There are directories without a cookie",
                             "the volume is empty, but a bookie with this name is still registered. Re-replicate"
                                     + " its ledgers with bookkeeper shell recover, remove its cookie with bookkeeper shell"
                                     + " cookie_delete, and delete the pod"))
             // apache/bookkeeper decommission.md.
-            .shrinking(
+            .scaleDown(
                     "", "Run bin/bookkeeper shell decommissionbookie for %s, which has stopped, and remove its cookie.")
             .rules(new SystemRule(
                     Rule.warning(
@@ -55,15 +55,15 @@ final class BookKeeper {
      */
     static final SystemSpec PULSAR = SystemSpec.of("pulsar", "pulsar", "pulsar-all")
             .identities("advertisedAddress", "bookieId")
-            .growing(set -> null)
-            .shrinking(set -> null);
+            .scaleUp(set -> null)
+            .scaleDown(set -> null);
 
     private BookKeeper() {}
 
     /** A mounted configuration file may set the id. */
     private static boolean hasNoName(Server server) {
         return !server.set().claimTemplates().isEmpty()
-                && NAMES.stream().noneMatch(name -> server.variable(name) != null || server.isUnseen(name))
+                && NAMES.stream().noneMatch(name -> server.variable(name) != null || server.mayBeSetElsewhere(name))
                 && server.set().volumes().stream().noneMatch(volume -> volume.get("configMap") != null);
     }
 }

@@ -1,6 +1,6 @@
 package dev.statefulstack.catalog;
 
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Server;
@@ -18,23 +18,23 @@ final class ClickHouse {
             .data("/var/lib/clickhouse", "<path>", "--path")
             // HTTP, the native protocol, and interserver replication.
             .ports(8123, 9000, 9009)
-            .endings(
+            .fatalMessages(
                     // logs of ClickHouse 20.11 and 24.12.
-                    new Ending(
+                    new FatalMessage(
                             "Listen \\[::1?\\]:\\d+ failed",
                             "the server is configured to listen on IPv6, which this node does not have. Write"
                                     + " <listen_host>0.0.0.0</listen_host> in its configuration, or <listen_try>1</listen_try>"))
             // ClickHouse documentation: replication; SYSTEM statements.
-            .alone(
+            .standalone(
                     "(?i)keeper|replica|remote_servers",
                     "keep one pod: without Keeper in the configuration, the servers do not replicate their tables. Add <zookeeper> and"
                             + " <macros> first")
-            .growing("", "Create the replicated tables on %s, or restore them.")
-            .shrinking(
+            .scaleUp("", "Create the replicated tables on %s, or restore them.")
+            .scaleDown(
                     "Wait until the other replicas have caught up: SYSTEM SYNC REPLICA.",
                     "Run SYSTEM DROP REPLICA for each table of %s.")
             .rules(
-                    Probes.wrong(
+                    Probes.unsuitable(
                             Rule.warning(
                                     "clickhouse-replicas-to-be-ready",
                                     "while Keeper restarts, no server is ready and clients reach none, although all could"
@@ -44,7 +44,7 @@ final class ClickHouse {
                             "^/replicas_status",
                             "the probe checks replication",
                             "probe /ping instead"),
-                    Probes.wrong(
+                    Probes.unsuitable(
                             Rule.warning(
                                     "clickhouse-replicas-to-live",
                                     "while Keeper is unavailable, Kubernetes keeps restarting all servers",
@@ -65,8 +65,8 @@ final class ClickHouse {
 
     /** Source: ClickHouse documentation: ClickHouse Keeper, reconfiguration. */
     static final SystemSpec KEEPER = SystemSpec.of("clickhouse-keeper")
-            .growing("Run reconfig. It needs enable_reconfiguration; without it, membership is static.", "")
-            .shrinking("Run reconfig. It needs enable_reconfiguration; without it, membership is static.", "");
+            .scaleUp("Run reconfig. It needs enable_reconfiguration; without it, membership is static.", "")
+            .scaleDown("Run reconfig. It needs enable_reconfiguration; without it, membership is static.", "");
 
     private ClickHouse() {}
 

@@ -1,6 +1,6 @@
 package dev.statefulstack.catalog;
 
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
@@ -26,21 +26,21 @@ final class Consul {
             // The HTTP API, and DNS.
             .ports(8500, 8600)
             // hashicorp/consul website/content/docs/install/bootstrapping.mdx.
-            .alone(
+            .standalone(
                     "(?i)join",
                     "keep one pod: the manifests give the servers no address to join. Add -retry-join with the headless"
                             + " Service when you scale up")
-            .shrinking(Consul::shrink)
+            .scaleDown(Consul::shrink)
             .upgrading(Consul::upgrade)
             // Consul documentation: HTTP API, status.
-            .health(server -> new Health(
+            .health(server -> new HealthCheck(
                     server.text("name"),
                     List.of("curl", "-s", "http://127.0.0.1:8500/v1/status/leader"),
                     "^\\s*\"",
                     answer ->
                             answer.contains("\"\"") ? "it has no leader, so the servers have no quorum" : ""))
             .rules(
-                    Probes.wrong(
+                    Probes.unsuitable(
                             Rule.warning(
                                     "consul-leader-to-live",
                                     "after a loss of quorum, Kubernetes restarts the remaining servers",
@@ -50,7 +50,7 @@ final class Consul {
                             LEADER,
                             "the probe checks for a leader",
                             "remove the probe, or use tcpSocket"),
-                    Probes.inOrder(
+                    Probes.orderedStartDeadlock(
                             Rule.warning(
                                     "consul-ordered-start",
                                     "the servers that could elect a leader are created only when the first one is ready, so none"
@@ -63,8 +63,8 @@ final class Consul {
 
     /** A server that expects only itself elects itself. */
     private static boolean waitsForOthers(Server server) {
-        return !Nodes.holds(server.container(), "bootstrap-expect=1")
-                && !Nodes.holds(server.container(), "-bootstrap ");
+        return !Nodes.contains(server.container(), "bootstrap-expect=1")
+                && !Nodes.contains(server.container(), "-bootstrap ");
     }
 
     /**

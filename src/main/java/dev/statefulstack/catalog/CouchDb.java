@@ -16,11 +16,11 @@ final class CouchDb {
             // management.
             .identities("NODENAME")
             // CouchDB documentation: node management.
-            .growing(
+            .scaleUp(
                     "",
                     "Add the node of %s with PUT /_node/_local/_nodes/couchdb@ADDRESS, unless the seedlist has it. Shards of"
                             + " existing databases stay where they are until you move them.")
-            .shrinking(Shrinking.withoutVolumes(
+            .scaleDown(ScaleDown.withoutVolumes(
                     "Move all shards off %s, and delete its document in /_node/_local/_nodes."));
 
     private CouchDb() {}

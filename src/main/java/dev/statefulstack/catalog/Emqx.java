@@ -1,15 +1,15 @@
 package dev.statefulstack.catalog;
 
 import dev.statefulstack.change.Credential;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Server;
-import dev.statefulstack.manifest.Told;
+import dev.statefulstack.manifest.PodConfiguration;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.system.SystemSpec;
 import java.util.List;
@@ -32,16 +32,16 @@ final class Emqx {
             // EMQX documentation: create a cluster, node names.
             .identities("EMQX_NODE__NAME", "EMQX_NODE_NAME", "EMQX_HOST")
             // EMQX documentation: create a cluster. Without a strategy, each node must be joined manually.
-            .alone(
+            .standalone(
                     "(?i)discovery|cluster__",
                     "keep one pod: the manifests configure no node discovery. Set"
                             + " EMQX_CLUSTER__DISCOVERY_STRATEGY=dns, with the name of the headless Service, when you scale"
                             + " up")
-            .shrinking("", "In a remaining pod, run emqx ctl cluster force-leave with the node name of %s.")
+            .scaleDown("", "In a remaining pod, run emqx ctl cluster force-leave with the node name of %s.")
             // EMQX documentation: upgrade a cluster from 4.4 to 5.x.
             .upgrading(Emqx::upgrade)
             // EMQX documentation: create a cluster, query the status.
-            .health(server -> new Health(
+            .health(server -> new HealthCheck(
                     server.text("name"),
                     List.of("emqx", "ctl", "cluster", "status"),
                     "running_nodes",
@@ -61,12 +61,12 @@ final class Emqx {
                     Credential.of("Erlang cookie", Credential.Read.START)
                             .variables("EMQX_NODE__?COOKIE")
                             .shared())
-            .check(new WithoutName());
+            .check(new UnstableNodeName());
 
     private Emqx() {}
 
     /** Needs all manifests, because a configuration file may also set the node name. */
-    private static final class WithoutName implements Check {
+    private static final class UnstableNodeName implements ManifestCheck {
         private static final Pattern IN_FILE = Pattern.compile("node\\.name|node\\s*\\{[^}]*\\bname\\b");
 
         private static final Rule RULE = Rule.warning(
@@ -83,7 +83,7 @@ final class Emqx {
         @Override
         public void check(Inventory all) {
             for (Server server : Server.in(all.documents(), SPEC::runs)) {
-                if (hasNoName(server) && !Told.mayHold(IN_FILE, server.set(), all.documents())) {
+                if (hasNoName(server) && !PodConfiguration.mayContain(IN_FILE, server.set(), all.documents())) {
                     server.report(
                             RULE,
                             "env",

@@ -25,9 +25,9 @@ final class Minio {
             .credentials(Credential.of("root credentials", Credential.Read.START)
                     .variables("MINIO_(ROOT_USER|ROOT_PASSWORD|ACCESS_KEY|SECRET_KEY)")
                     .shared())
-            .growing(Minio::grow)
-            .shrinking(Minio::shrink)
-            .rules(Probes.wrong(
+            .scaleUp(Minio::grow)
+            .scaleDown(Minio::shrink)
+            .rules(Probes.unsuitable(
                     Rule.warning(
                             "minio-quorum-to-live",
                             "after a loss of quorum, Kubernetes restarts the remaining servers, so the quorum never recovers",
@@ -41,7 +41,7 @@ final class Minio {
 
     private static Remedy grow(StatefulSetPair set) {
         List<String> was = pools(set.before());
-        if (isPoolMore(was, pools(set.after()))) {
+        if (addsPools(was, pools(set.after()))) {
             return Remedy.steps().stopFirst(set);
         }
         if (was.isEmpty() && SPEC.servers(set.before()).stream().anyMatch(Minio::hidesPools)) {
@@ -61,7 +61,7 @@ final class Minio {
     }
 
     private static boolean hidesPools(Server server) {
-        return server.isUnseen(VOLUMES) || server.variable("MINIO_CONFIG_ENV_FILE") != null;
+        return server.mayBeSetElsewhere(VOLUMES) || server.variable("MINIO_CONFIG_ENV_FILE") != null;
     }
 
     private static Remedy shrink(StatefulSetPair set) {
@@ -72,7 +72,7 @@ final class Minio {
                             "Copy the buckets of the removed pods with mc mirror: each pod is a separate data store.",
                             List.of());
         }
-        return isPoolMore(pools(set.after()), was)
+        return addsPools(pools(set.after()), was)
                 ? Remedy.steps()
                         .before(
                                 "Run mc admin decommission start for the removed pool, and wait until it is complete.",
@@ -83,7 +83,7 @@ final class Minio {
                         + " pool, after mc admin decommission");
     }
 
-    private static boolean isPoolMore(List<String> few, List<String> many) {
+    private static boolean addsPools(List<String> few, List<String> many) {
         return !few.isEmpty()
                 && few.size() < many.size()
                 && many.subList(0, few.size()).equals(few);

@@ -1,8 +1,8 @@
 package dev.statefulstack.catalog;
 
 import dev.statefulstack.change.Credential;
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
@@ -29,13 +29,13 @@ final class MongoDb {
             .data("/data/db", "--dbpath", "dbPath")
             // helm/charts issue 7075.
             .identities("MONGODB_ADVERTISED_HOSTNAME")
-            .alone(
+            .standalone(
                     "replSet|REPLICA_SET|configsvr|shardsvr|\\bmongos\\b",
                     "keep one pod: without --replSet, each pod is a separate database. Start this one with --replSet=rs0,"
                             + " run rs.initiate() in it, and then add pods")
-            .endings(
+            .fatalMessages(
                     // mongodb/mongo mongod_main.cpp.
-                    new Ending(
+                    new FatalMessage(
                             "Wrong mongod version|Invalid feature compatibility version value|\"exitCode\":62",
                             "the data belongs to another major version. Roll back to the old image. Upgrade one major version at a"
                                     + " time, and run setFeatureCompatibilityVersion after each. To downgrade, lower"
@@ -45,31 +45,31 @@ final class MongoDb {
                             "--eval",
                             "db.version()"),
                     // docker-library/mongo docker-entrypoint.sh.
-                    new Ending(
+                    new FatalMessage(
                             "requires a CPU with AVX support",
                             "this node's CPU has no AVX, which MongoDB 5.0 and later require. Choose other nodes with"
                                     + " nodeSelector. If it is a virtual machine, give it the CPU type \"host\". Only mongo:4.4"
                                     + " runs without AVX, and it is no longer supported"),
                     // logs of MongoDB 5 and newer; a Secret's files with fsGroup have mode 0440 at least.
-                    new Ending(
+                    new FatalMessage(
                             "permissions on .* are too open",
                             "other users can read the key file: with fsGroup, Kubernetes makes a Secret's files group-readable."
                                     + " Copy it to an emptyDir in an init container, with chmod 400 and the server's user 999 as owner,"
                                     + " and pass that path to --keyFile"))
-            .growing(set -> routes(set)
+            .scaleUp(set -> isRouter(set)
                     ? Remedy.steps()
-                    : SystemSpec.ByHand.of("", "Run rs.add on the primary, with the address of %s.")
+                    : SystemSpec.Runbook.of("", "Run rs.add on the primary, with the address of %s.")
                             .of(set))
-            .shrinking(set -> routes(set)
+            .scaleDown(set -> isRouter(set)
                     ? Remedy.steps()
-                    : SystemSpec.ByHand.of("Run rs.remove on the primary, with the address of %s, one at a time.", "")
+                    : SystemSpec.Runbook.of("Run rs.remove on the primary, with the address of %s, one at a time.", "")
                             .of(set))
             // MongoDB documentation: release notes, upgrade a replica set; setFeatureCompatibilityVersion.
             .upgrading(MongoDb::upgrade)
             .health(MongoDb::health)
             .credentials(MongoDb::credentials)
             .rules(
-                    Probes.wrong(
+                    Probes.unsuitable(
                             Rule.warning(
                                     "mongodb-ready-only-as-primary",
                                     "the secondaries are never ready, so a rolling restart stops at the first of them",
@@ -78,7 +78,7 @@ final class MongoDb {
                             "^(?!.*secondary).*(isWritablePrimary|\\bismaster\\b)",
                             "the probe checks that the member is the primary",
                             "probe with db.adminCommand('ping').ok, or use tcpSocket"),
-                    Probes.wrong(
+                    Probes.unsuitable(
                             Rule.warning(
                                     "mongodb-state-to-live",
                                     "a member in initial sync, or waiting for rs.initiate(), is neither primary nor"
@@ -123,7 +123,7 @@ final class MongoDb {
                 .toList();
     }
 
-    private static boolean routes(StatefulSetPair set) {
+    private static boolean isRouter(StatefulSetPair set) {
         return SPEC.servers(set.after()).stream()
                 .anyMatch(server -> ROUTER.matcher(server.command("command") + " " + server.command("args"))
                         .find());
@@ -144,8 +144,8 @@ final class MongoDb {
     }
 
     /** {@code db.hello()} needs no authentication. */
-    private static Health health(Server server) {
-        return new Health(
+    private static HealthCheck health(Server server) {
+        return new HealthCheck(
                 server.text("name"),
                 List.of(
                         "mongosh",

@@ -1,7 +1,7 @@
 package dev.statefulstack.catalog;
 
 import dev.statefulstack.change.Credential;
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Releases;
@@ -23,32 +23,32 @@ final class MySql {
     /** Sources: docker-library/mysql docker-entrypoint.sh; MySQL documentation: upgrade paths, downgrading. */
     static final SystemSpec MYSQL = SystemSpec.of("mysql")
             .data(DATA, "--datadir", "datadir")
-            .alone(
+            .standalone(
                     JOINED,
                     "keep one pod: the manifests configure no replication. For replicas, create an InnoDB"
                             + " Cluster, manually or with the MySQL Operator, and load a dump into it")
-            .endings(
+            .fatalMessages(
                     // logs of MySQL 8.0 and 8.4 and of MariaDB 10.4.
-                    new Ending(
+                    new FatalMessage(
                             "Invalid MySQL server|redo log was created with",
                             "this image cannot read the data files of the version in the message. Roll back to the old image and shut it"
                                     + " down cleanly. Then upgrade through each LTS version (MySQL 8.0, 8.4, 9.7). A downgrade"
                                     + " needs a dump (mysqldump, mariadb-dump)"),
                     // logs of MySQL 5.7 and 8.4.
-                    new Ending(
+                    new FatalMessage(
                             "Unable to lock ./ibdata1",
                             "another server still uses these files. Find the other pod with this PVC (kubectl describe pvc,"
                                     + " \"Used By\") and wait until it has terminated. Each server needs its own PVC: volumeClaimTemplates in a"
                                     + " StatefulSet, strategy Recreate in a Deployment"))
-            .growing(set -> null)
-            .shrinking(set -> null)
+            .scaleUp(set -> null)
+            .scaleDown(set -> null)
             .releases(Releases.of("mysql:%s", "mysql", "5.7")
                     .series("8.0.46", "2026-04-30")
                     .series("8.4.11", "2032-04-30")
                     .series("9.7.2", "2034-04-21")
-                    .way("5.7", "8.0")
-                    .way("8.0", "8.1")
-                    .way("8.4", "9.0"))
+                    .upgradePath("5.7", "8.0")
+                    .upgradePath("8.0", "8.1")
+                    .upgradePath("8.4", "9.0"))
             .upgrading(
                     "Take a backup, because you cannot roll back. Run util.checkForServerUpgrade() in MySQL Shell to find"
                             + " what the new version no longer supports.",
@@ -61,19 +61,19 @@ final class MySql {
     /** Sources: MariaDB/mariadb-docker docker-entrypoint.sh; MariaDB documentation: upgrading between major versions. */
     static final SystemSpec MARIADB = SystemSpec.of("mariadb")
             .data(DATA, "--datadir", "datadir")
-            .alone(
+            .standalone(
                     JOINED,
                     "keep one pod: the manifests configure no replication. For replicas, set"
                             + " MARIADB_MASTER_HOST in a separate StatefulSet, or use the MariaDB Operator")
-            .endings(
+            .fatalMessages(
                     // bitnami/charts pull request 3214, and logs of MariaDB 10.5.
-                    new Ending(
+                    new FatalMessage(
                             "It may not be safe to bootstrap the cluster from this node|not safe to bootstrap form this node",
                             "all members were down, and another one has newer data. Read grastate.dat on each volume, and bootstrap the"
                                     + " cluster from the member with safe_to_bootstrap: 1, or else with the highest seqno."
                                     + " Bootstrapping from any other member loses writes"))
-            .growing(set -> null)
-            .shrinking(set -> null)
+            .scaleUp(set -> null)
+            .scaleDown(set -> null)
             .upgrading(
                     "Take a backup: MariaDB does not support downgrades.",
                     "Run mariadb-upgrade in each pod, unless MARIADB_AUTO_UPGRADE is set.")
@@ -81,7 +81,7 @@ final class MySql {
                     "keep the version: MariaDB does not support downgrades. Load a dump into a new server"))
             .credentials(
                     Credential.initialPassword("(MYSQL|MARIADB)_(ROOT_)?PASSWORD", SQL, "mariadb", "-u", "root", "-p"))
-            .rules(Probes.wrong(
+            .rules(Probes.unsuitable(
                     Rule.warning(
                             "mariadb-synced-to-live",
                             "the joiner and the donor of a state transfer are not in sync, so Kubernetes restarts them, and"

@@ -1,6 +1,6 @@
 package dev.statefulstack.catalog;
 
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.system.Probes;
@@ -21,16 +21,16 @@ final class Nats {
             // NATS 2.15.1, tried: a removed server comes back after five minutes, or under a new name.
             .identities("--server_name")
             // nats-io/nats.docs running-a-nats-service/configuration/clustering/cluster_config.md.
-            .alone(
+            .standalone(
                     "route",
                     "keep one pod: without routes, clients of one server do not get the messages of another. Add a cluster block with"
                             + " routes when you scale up")
             // nats-io/nats.docs jetstream_clustering/administration.md.
-            .growing("", "Existing streams keep their replicas. Change them with nats stream edit --replicas.")
-            .shrinking(
+            .scaleUp("", "Existing streams keep their replicas. Change them with nats stream edit --replicas.")
+            .scaleDown(
                     "Run nats server cluster peer-remove %s; otherwise it keeps counting toward the quorum.",
                     "Wait five minutes before you add %s again: until then, the other servers reject its name.")
-            .health(server -> new Health(
+            .health(server -> new HealthCheck(
                     server.text("name"),
                     List.of("wget", "-qO-", "http://127.0.0.1:8222/healthz"),
                     "\"status\"|HTTP/1.1 503",
@@ -38,29 +38,29 @@ final class Nats {
                             ? ""
                             : "it is unhealthy: it sees no JetStream leader, or has not caught up with it yet"))
             .rules(
-                    Probes.wrong(
+                    Probes.unsuitable(
                             Rule.warning(
                                     "nats-quorum-to-live",
                                     "after a loss of quorum, Kubernetes restarts the remaining servers",
                                     "NATS 2.15.1, tried: 503 while one of three servers runs; nats-io/k8s"
                                             + " helm/charts/nats/values.yaml"),
-                            Nats::keepsStreams,
+                            Nats::runsJetStream,
                             Probes.LIVENESS,
                             WHOLE,
                             "the probe checks that JetStream has a leader",
                             "probe /healthz?js-enabled-only=true instead"),
-                    Probes.inOrder(
+                    Probes.orderedStartDeadlock(
                             Rule.warning(
                                     "nats-ordered-start",
                                     "the pods that could elect a leader are created only when the first one is ready, so none"
                                             + " ever becomes ready",
                                     "nats-io/k8s issue 594; NATS 2.15.1, tried: 503 while one of three servers runs"),
-                            Nats::keepsStreams,
+                            Nats::runsJetStream,
                             WHOLE));
 
     private Nats() {}
 
-    private static boolean keepsStreams(Server server) {
+    private static boolean runsJetStream(Server server) {
         return server.replicas() > 1 && !server.set().claimTemplates().isEmpty();
     }
 }

@@ -25,19 +25,19 @@ final class Neo4j {
             // neo4j/docker-neo4j docker-entrypoint.sh; helm/charts issue 21130.
             .variables(ServerFacts.Variables.of("neo4j", false))
             // Neo4j operations manual: clustering.
-            .alone(
+            .standalone(
                     "clustering|dbms[._]cluster|dbms[._]mode|discovery",
                     "keep one pod: the manifests configure no cluster, which needs the Enterprise"
                             + " Edition. Create one in a new StatefulSet, and load the output of neo4j-admin database dump into it")
             // Neo4j Cypher manual: server management.
-            .growing(set -> isAutonomous(set)
-                    ? SystemSpec.ByHand.of(
+            .scaleUp(set -> isAutonomous(set)
+                    ? SystemSpec.Runbook.of(
                                     "",
                                     "Run ENABLE SERVER with the id of %s from SHOW SERVERS. Then run REALLOCATE DATABASES.")
                             .of(set)
                     : Remedy.steps())
-            .shrinking(set -> isAutonomous(set)
-                    ? SystemSpec.ByHand.of(
+            .scaleDown(set -> isAutonomous(set)
+                    ? SystemSpec.Runbook.of(
                                     "Run DEALLOCATE DATABASES FROM SERVER with the name of %s, wait until SHOW SERVERS shows it as"
                                             + " deallocated, and run DROP SERVER.",
                                     "")

@@ -23,9 +23,9 @@ final class OtherSystems {
             Emqx.SPEC,
             // cockroachdb/docs orchestration/kubernetes-remove-nodes-insecure.md.
             SystemSpec.of("cockroach")
-                    .shrinking(Shrinking.withoutVolumes("Run cockroach node decommission with the id of %s.")),
+                    .scaleDown(ScaleDown.withoutVolumes("Run cockroach node decommission with the id of %s.")),
             SystemSpec.of("hazelcast")
-                    .shrinking(
+                    .scaleDown(
                             "Enable graceful shutdown, and remove one member at a time: the cluster survives the loss of backup-count members.",
                             ""));
 

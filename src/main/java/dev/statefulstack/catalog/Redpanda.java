@@ -1,7 +1,7 @@
 package dev.statefulstack.catalog;
 
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.plan.Version;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Redpanda, with the official image. */
 final class Redpanda {
     /** Feature releases per year: 24.1, 24.2 and 24.3 come before 25.1. */
-    private static final int A_YEAR = 3;
+    private static final int RELEASES_PER_YEAR = 3;
 
     /** From here on, rpk has {@code cluster brokers}, and an upgrade can stay unfinalized. */
     private static final Version V26_2 = Version.of(26, 2, 0);
@@ -24,23 +24,23 @@ final class Redpanda {
             // The admin API.
             .ports(9644)
             // redpanda-data/redpanda issue 333: a broker without seed servers bootstraps a cluster.
-            .alone(
+            .standalone(
                     "seed",
                     "keep one pod: the manifests name no seed server, so each broker would bootstrap a separate cluster."
                             + " Add --seeds when you scale up")
-            .endings(
+            .fatalMessages(
                     // redpanda-data/redpanda issue 14979.
-                    new Ending(
+                    new FatalMessage(
                             "Could not setup Async I/O",
                             "the node's limit for asynchronous I/O requests is too low, and a pod cannot change it. On the node, set"
                                     + " fs.aio-max-nr=1048576 with sysctl, and persist it in /etc/sysctl.d"))
             // Redpanda documentation: decommission brokers in Kubernetes.
-            .shrinking(Redpanda::shrink)
+            .scaleDown(Redpanda::shrink)
             // Redpanda documentation: upgrade, limitations.
             .upgrading(Redpanda::upgrade)
             .downgrading(Redpanda::downgrade)
             // Redpanda documentation: rpk cluster health.
-            .health(server -> new Health(
+            .health(server -> new HealthCheck(
                     server.text("name"),
                     List.of("rpk", "cluster", "health"),
                     "Healthy:\\s+(true|false)",
@@ -54,7 +54,7 @@ final class Redpanda {
     private static @Nullable Remedy shrink(StatefulSetPair set) {
         Version version = SPEC.version(set.before());
         String brokers = version == null || version.isAtLeast(V26_2) ? "cluster brokers" : "redpanda admin brokers";
-        return Shrinking.withoutVolumes(
+        return ScaleDown.withoutVolumes(
                         "Run rpk " + brokers + " decommission with the id of %s, and wait until it has no partitions.")
                 .of(set);
     }
@@ -75,7 +75,7 @@ final class Redpanda {
 
     /** The next feature release. */
     private static Version next(Version version) {
-        boolean isLast = version.minor() >= A_YEAR;
+        boolean isLast = version.minor() >= RELEASES_PER_YEAR;
         return Version.of(version.major() + (isLast ? 1 : 0), isLast ? 1 : version.minor() + 1, 0);
     }
 

@@ -2,13 +2,13 @@ package dev.statefulstack.catalog;
 
 import dev.statefulstack.catalog.RuleEntry.Reporter;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.deployment.DeploymentStack;
 import dev.statefulstack.lint.Lint;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.stack.KnownRules;
 import dev.statefulstack.stack.StackBase;
 import java.util.ArrayList;
@@ -26,11 +26,11 @@ public final class RuleCatalog {
         add(Systems.lint().rules(), Reporter.LINT);
         add(Lint.rulesOfTheRun(), Reporter.LINT);
         add(Change.rules(), Reporter.PLAN);
-        for (SystemRules system : Systems.changes()) {
+        for (SystemComparison system : Systems.changes()) {
             add(system.rules(), Reporter.PLAN);
         }
         add(KnownRules.ofAddedObjects(), Reporter.GENERATE);
-        add(List.of(Checks.FAILED), Reporter.GENERATE);
+        add(List.of(GeneralChecks.FAILED), Reporter.GENERATE);
         for (StackBase<?> stack : stacks()) {
             add(KnownRules.reportedBy(stack), Reporter.GENERATE);
             for (Rule rule : KnownRules.allowableOn(stack)) {

@@ -7,7 +7,7 @@ import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Diagnostics;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.elasticsearch.Elasticsearch;
 import dev.statefulstack.elasticsearch.ElasticsearchImport;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
@@ -19,7 +19,7 @@ import dev.statefulstack.kafka.Kafka;
 import dev.statefulstack.kafka.KafkaImport;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.lint.Lint;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.postgresql.Patroni;
@@ -31,7 +31,7 @@ import dev.statefulstack.rabbitmq.RabbitMqImport;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.StackBase;
-import dev.statefulstack.system.NewImages;
+import dev.statefulstack.system.ImageCompatibility;
 import dev.statefulstack.system.SystemSpec;
 import dev.statefulstack.valkey.Valkey;
 import dev.statefulstack.valkey.ValkeyImport;
@@ -67,12 +67,12 @@ public final class Systems {
 
         /** The options that {@code init} writes for the staging environment. */
         public List<String> inStaging() {
-            return servers.beginning().staging();
+            return servers.projectDefaults().staging();
         }
 
         /** The options that {@code init} writes for the production environment. */
         public List<String> inProduction() {
-            return servers.beginning().production();
+            return servers.projectDefaults().production();
         }
     }
 
@@ -102,8 +102,8 @@ public final class Systems {
     }
 
     /** The lint rules of all systems. */
-    public static List<Check> checks() {
-        List<Check> checks = new ArrayList<>();
+    public static List<ManifestCheck> checks() {
+        List<ManifestCheck> checks = new ArrayList<>();
         for (SystemSpec system : all()) {
             checks.add(system.check());
         }
@@ -125,12 +125,12 @@ public final class Systems {
     }
 
     /** The {@code plan} rules of all systems. */
-    public static List<SystemRules> changes() {
-        List<SystemRules> changes = new ArrayList<>();
+    public static List<SystemComparison> changes() {
+        List<SystemComparison> changes = new ArrayList<>();
         for (SystemSpec system : all()) {
             changes.add(system.changes());
         }
-        changes.add(new NewImages(List.copyOf(all())));
+        changes.add(new ImageCompatibility(List.copyOf(all())));
         return changes;
     }
 

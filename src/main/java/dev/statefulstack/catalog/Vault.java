@@ -1,13 +1,13 @@
 package dev.statefulstack.catalog;
 
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Server;
-import dev.statefulstack.manifest.Told;
+import dev.statefulstack.manifest.PodConfiguration;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.system.Probes;
@@ -22,16 +22,16 @@ final class Vault {
             .ports(8200, 8201)
             // hashicorp/vault issues 8162 and 8489; openbao/openbao issue 2275.
             .identities("VAULT_CLUSTER_ADDR", "BAO_CLUSTER_ADDR", "VAULT_RAFT_NODE_ID", "BAO_RAFT_NODE_ID")
-            .endings(
+            .fatalMessages(
                     // hashicorp/vault vault/core.go ErrMlockFailedTemplate.
-                    new Ending(
+                    new FatalMessage(
                             "the mlock syscall is not available",
                             "the server is not permitted to lock its memory, which would keep secrets out of swap."
                                     + " Set disable_mlock = true in its configuration if the nodes have no"
                                     + " swap, as is usual with Kubernetes; otherwise add the capability"
                                     + " IPC_LOCK"))
-            .growing("", "Unseal %s.")
-            .shrinking(Shrinking.withoutVolumes("Run vault operator raft remove-peer %s."))
+            .scaleUp("", "Unseal %s.")
+            .scaleDown(ScaleDown.withoutVolumes("Run vault operator raft remove-peer %s."))
             // Vault documentation: upgrading Vault; OpenBao documentation: upgrading an HA installation.
             .upgrading(
                     "Take a snapshot: vault operator raft snapshot save. A rollback needs it.",
@@ -40,13 +40,13 @@ final class Vault {
                     Remedy.fix("keep the version: an older one may be unable to read the newer data. To roll back,"
                             + " restore a snapshot from before the upgrade into a new cluster"))
             .health(Vault::health)
-            .check(new SealedToLive());
+            .check(new SealedLivenessProbe());
 
     private Vault() {}
 
-    private static Health health(Server server) {
+    private static HealthCheck health(Server server) {
         ImageReference image = Workload.image(server.container());
-        return new Health(
+        return new HealthCheck(
                 server.text("name"),
                 List.of(image != null && image.lastSegment().equals("openbao") ? "bao" : "vault", "status"),
                 "Sealed\\s+(true|false)",
@@ -56,7 +56,7 @@ final class Vault {
     }
 
     /** Needs all manifests to read the configuration: with auto-unseal, a restart does no harm. */
-    private static final class SealedToLive implements Check {
+    private static final class SealedLivenessProbe implements ManifestCheck {
         private static final Pattern OWN_SEAL = Pattern.compile("(?i)\\bseal\\b|seal_type");
 
         /** Source: Vault documentation: HTTP API, sys/health. */
@@ -75,8 +75,8 @@ final class Vault {
         @Override
         public void check(Inventory all) {
             for (Server server : Server.in(all.documents(), SPEC::runs)) {
-                if (Probes.asks(server, Probes.LIVENESS, OPEN)
-                        && !Told.mayHold(OWN_SEAL, server.set(), all.documents())) {
+                if (Probes.matches(server, Probes.LIVENESS, OPEN)
+                        && !PodConfiguration.mayContain(OWN_SEAL, server.set(), all.documents())) {
                     server.report(
                             RULE,
                             Probes.LIVENESS,

@@ -2,7 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.BesideStack;
+import dev.statefulstack.manifest.RemainingObjects;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServiceDocument;
@@ -47,31 +47,31 @@ final class AddedAndRemoved {
             "kubernetes/kubernetes pkg/controller/history ControllerRevisionName; kubernetes issue 64023");
 
     private final Versions versions;
-    private final List<SystemRules> systems;
+    private final List<SystemComparison> systems;
     private final Rotations rotations;
     private final Verdicts verdicts;
 
     /** The Helm releases whose StatefulSets a stack adopts. */
-    private final Set<String> moved = new HashSet<>();
+    private final Set<String> adoptedReleases = new HashSet<>();
 
-    private final BesideStack besides;
+    private final RemainingObjects besides;
 
-    AddedAndRemoved(Versions versions, List<SystemRules> systems, Rotations rotations, Verdicts verdicts) {
+    AddedAndRemoved(Versions versions, List<SystemComparison> systems, Rotations rotations, Verdicts verdicts) {
         this.versions = versions;
         this.systems = systems;
         this.rotations = rotations;
         this.verdicts = verdicts;
         for (StatefulSetPair set : versions.sets()) {
             if (set.leavesHelm()) {
-                moved.add(release(set.before().document()));
+                adoptedReleases.add(release(set.before().document()));
             }
         }
         besides =
-                new BesideStack(moved.isEmpty() ? List.of() : versions.before().all());
+                new RemainingObjects(adoptedReleases.isEmpty() ? List.of() : versions.before().all());
     }
 
     void check() {
-        Map<List<String>, Alike> sets = alike();
+        Map<List<String>, RenameCandidates> sets = renameCandidates();
         Set<String> families = ConfigVersions.families(versions.after().all());
         // StatefulSets are deleted first, because their pods need the other objects.
         for (boolean set : new boolean[] {true, false}) {
@@ -80,7 +80,7 @@ final class AddedAndRemoved {
                         && pair.before() != null
                         && pair.kind().equals("StatefulSet") == set
                         && !isEarlierVersion(pair.before(), families)) {
-                    gone(pair, pair.before(), sets);
+                    removed(pair, pair.before(), sets);
                 }
             }
         }
@@ -134,7 +134,7 @@ final class AddedAndRemoved {
      * Why an object of a Helm release must stay when a stack adopts the release's StatefulSets; empty if it can be deleted.
      */
     private String besides(Document document) {
-        if (!StatefulSetPair.isOfHelm(document) || !moved.contains(release(document)) || !besides.keeps(document)) {
+        if (!StatefulSetPair.isOfHelm(document) || !adoptedReleases.contains(release(document)) || !besides.keeps(document)) {
             return "";
         }
         Document user = besides.userOf(document);
@@ -145,7 +145,7 @@ final class AddedAndRemoved {
         return document.namespace() + "/" + Nodes.text(document.root(), "metadata", "labels", Labels.INSTANCE);
     }
 
-    private void gone(Pair pair, Document document, Map<List<String>, Alike> sets) {
+    private void removed(Pair pair, Document document, Map<List<String>, RenameCandidates> sets) {
         Remedy delete = Remedy.steps().delete(document);
         if (!document.kind().equals("StatefulSet")) {
             boolean holdsData = document.kind().equals("PersistentVolumeClaim")
@@ -174,10 +174,10 @@ final class AddedAndRemoved {
             return;
         }
         Workload set = new Workload(document);
-        Alike alike = sets.getOrDefault(traits(set), new Alike());
+        RenameCandidates alike = sets.getOrDefault(traits(set), new RenameCandidates());
         // Only if old and new StatefulSets pair up one to one, as when all racks are renamed together.
-        if (alike.fresh.size() == alike.gone) {
-            renamed(pair, set, alike.fresh.get(alike.told++));
+        if (alike.added.size() == alike.removed) {
+            renamed(pair, set, alike.added.get(alike.reported++));
         }
         verdicts.add(
                 Effect.LEFT_BEHIND,
@@ -217,7 +217,7 @@ final class AddedAndRemoved {
     }
 
     private String identity(Workload set) {
-        for (SystemRules system : systems) {
+        for (SystemComparison system : systems) {
             if (system.owns(set) && !system.identity(set).isEmpty()) {
                 return " with " + system.identity(set);
             }
@@ -226,22 +226,22 @@ final class AddedAndRemoved {
     }
 
     /** Removed and added StatefulSets with the same images and volume claim templates. */
-    private static final class Alike {
-        private final List<Workload> fresh = new ArrayList<>();
-        private int gone;
-        private int told;
+    private static final class RenameCandidates {
+        private final List<Workload> added = new ArrayList<>();
+        private int removed;
+        private int reported;
     }
 
-    private Map<List<String>, Alike> alike() {
-        Map<List<String>, Alike> sets = new HashMap<>();
+    private Map<List<String>, RenameCandidates> renameCandidates() {
+        Map<List<String>, RenameCandidates> sets = new HashMap<>();
         for (Pair pair : versions.pairs()) {
             if (pair.kind().equals("StatefulSet") && !pair.isKept()) {
                 Workload set = new Workload(pair.document());
-                Alike alike = sets.computeIfAbsent(traits(set), traits -> new Alike());
+                RenameCandidates alike = sets.computeIfAbsent(traits(set), traits -> new RenameCandidates());
                 if (pair.after() == null) {
-                    alike.gone++;
+                    alike.removed++;
                 } else {
-                    alike.fresh.add(set);
+                    alike.added.add(set);
                 }
             }
         }

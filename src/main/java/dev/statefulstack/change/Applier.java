@@ -23,12 +23,12 @@ public record Applier(Tool tool, boolean prunes) {
 
         private final String title;
         private final String pause;
-        private final String goOn;
+        private final String resume;
 
         Tool(String title, String pause, String goOn) {
             this.title = title;
             this.pause = pause;
-            this.goOn = goOn;
+            this.resume = goOn;
         }
 
         @Override
@@ -60,7 +60,7 @@ public record Applier(Tool tool, boolean prunes) {
     Verdict judge(Verdict verdict) {
         String fix = verdict.remedy().fixWith(tool);
         if (!fix.isEmpty()) {
-            Remedy remedy = Remedy.fix(fix).inTurn(verdict.remedy().inTurn());
+            Remedy remedy = Remedy.fix(fix).sequential(verdict.remedy().sequential());
             return new Verdict(verdict.effect(), verdict.rule(), verdict.spot(), verdict.what(), remedy, 0);
         }
         Document document = verdict.spot().object().document();
@@ -87,12 +87,12 @@ public record Applier(Tool tool, boolean prunes) {
     }
 
     /** Adapts the steps to a GitOps tool, which applies the manifests itself and may undo manual changes. */
-    List<Step> around(List<Step> steps) {
+    List<Step> adapt(List<Step> steps) {
         if (tool == Tool.KUBECTL || steps.isEmpty()) {
             return steps;
         }
         List<Step> all = new ArrayList<>();
-        if (isLeftAlone(steps)) {
+        if (needsNoPause(steps)) {
             for (Step step : steps) {
                 all.add(
                         applies(step)
@@ -111,7 +111,7 @@ public record Applier(Tool tool, boolean prunes) {
                         + (tool == Tool.ARGOCD
                                 ? ", with the options that the application had, such as --self-heal and --auto-prune."
                                 : "."),
-                List.of(Actions.manual(tool.goOn))));
+                List.of(Actions.manual(tool.resume))));
         return all;
     }
 
@@ -120,7 +120,7 @@ public record Applier(Tool tool, boolean prunes) {
     }
 
     /** Whether the manifests are applied at once, and the other steps change nothing that is in them. */
-    private static boolean isLeftAlone(List<Step> steps) {
+    private static boolean needsNoPause(List<Step> steps) {
         boolean isApplied = false;
         for (Step step : steps) {
             boolean applies = applies(step);

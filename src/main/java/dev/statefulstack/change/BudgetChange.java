@@ -42,12 +42,12 @@ final class BudgetChange {
     static void check(ChangedObject subject) {
         List<Difference> others = new ArrayList<>(subject.differences());
         for (Difference difference : subject.below("spec")) {
-            String field = difference.behind(1);
+            String field = difference.segment(1);
             Node old = difference.before();
             if (LIMITS.contains(field)
                     && old != null
                     && difference.after() == null
-                    && isWithoutRecord(subject.pair())) {
+                    && lacksLastApplied(subject.pair())) {
                 String other = LIMITS.get(1 - LIMITS.indexOf(field));
                 Node now = Nodes.find(subject.pair().document().root(), "spec", other);
                 if (now != null) {
@@ -58,7 +58,7 @@ final class BudgetChange {
                             difference,
                             "Helm created the PodDisruptionBudget, and " + field + ": " + Values.show(old) + " would stay next to "
                                     + other + ": " + Values.show(now),
-                            Remedy.steps().again(subject.pair().document()));
+                            Remedy.steps().recreate(subject.pair().document()));
                 }
             }
         }
@@ -66,12 +66,12 @@ final class BudgetChange {
     }
 
     /** Whether Helm created the object, and kubectl applies it for the first time. */
-    private static boolean isWithoutRecord(Pair pair) {
+    private static boolean lacksLastApplied(Pair pair) {
         Document before = pair.before();
         return before != null
                 && StatefulSetPair.isOfHelm(before)
                 && !StatefulSetPair.isOfHelm(pair.document())
-                && !StoredObject.hasRecord(before);
+                && !StoredObject.hasLastApplied(before);
     }
 
     static void check(Versions versions, Verdicts verdicts) {

@@ -27,7 +27,7 @@ public final class Change {
 
     private final List<Document> applied;
     private final Applier applier;
-    private final List<Aside.Told> asides;
+    private final List<SkippedFile.Compared> skippedFiles;
     private final Map<String, String> builds;
     private final Redactor redactor;
     private final ShellLine shell;
@@ -37,13 +37,13 @@ public final class Change {
             List<Document> applied,
             String hint,
             Applier applier,
-            List<Aside.Told> asides,
+            List<SkippedFile.Compared> asides,
             Map<String, String> builds,
             Redactor redactor,
             String context) {
         this.redactor = redactor;
         shell = new ShellLine(context, redactor::message);
-        this.asides = asides;
+        this.skippedFiles = asides;
         this.builds = builds;
         List<Verdict> sorted = new ArrayList<>(verdicts);
         sorted.replaceAll(verdict -> verdict.redacted(redactor, shell));
@@ -63,7 +63,7 @@ public final class Change {
      * @throws UnusableInputException if the two have no object in common, or are for several clusters
      */
     public static Change between(
-            Snapshot before, Snapshot after, List<SystemRules> systems, KubernetesVersion from, KubernetesVersion to) {
+            Snapshot before, Snapshot after, List<SystemComparison> systems, KubernetesVersion from, KubernetesVersion to) {
         Snapshot.refuseSeveral(before, after);
         Verdicts verdicts = new Verdicts();
         WrongTypes types;
@@ -86,8 +86,8 @@ public final class Change {
         for (Pair pair : pairs) {
             if (pair.before() != null && pair.after() != null) {
                 boolean differs =
-                        kept(pair, pair.before(), pair.after(), versions, systems, credentials, verdicts, rolling);
-                if (differs || types.isMended(pair.after())) {
+                        checkExisting(pair, pair.before(), pair.after(), versions, systems, credentials, verdicts, rolling);
+                if (differs || types.isCorrected(pair.after())) {
                     applied.add(pair.after());
                 }
             } else {
@@ -104,22 +104,22 @@ public final class Change {
         credentials.addTo(verdicts);
         BudgetChange.check(versions, verdicts);
         new ClusterUpgrade(versions, from, to, verdicts).check();
-        for (SystemRules system : systems) {
+        for (SystemComparison system : systems) {
             system.check(versions, verdicts);
         }
         if (!before.isCluster()) {
             refuseUnrelated(before, after, pairs, verdicts);
         }
-        List<Aside> beside = new ArrayList<>(after.asides());
+        List<SkippedFile> beside = new ArrayList<>(after.skippedFiles());
         beside.addAll(types.variables());
-        List<Aside.Told> asides = Aside.of(before.asides(), beside);
+        List<SkippedFile.Compared> asides = SkippedFile.of(before.skippedFiles(), beside);
         // Runs last, so that a rollout order from a system's own rules takes precedence.
         GeneratedSecretChange.check(versions, verdicts);
         SimultaneousRollouts.check(versions, rolling, systems, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
         return new Change(
-                types.over(cluster == null ? verdicts.all() : cluster.over(verdicts.all())),
+                types.over(cluster == null ? verdicts.all() : cluster.withLiveStatus(verdicts.all())),
                 applied,
                 hint,
                 new Applier(Applier.Tool.KUBECTL, false),
@@ -137,7 +137,7 @@ public final class Change {
                 judged.add(applier.judge(verdict));
             }
         }
-        return new Change(judged, applied, hint, applier, asides, builds, redactor, shell.context());
+        return new Change(judged, applied, hint, applier, skippedFiles, builds, redactor, shell.context());
     }
 
     /**
@@ -151,7 +151,7 @@ public final class Change {
         for (Verdict verdict : verdicts) {
             Document document = verdict.spot().object().document();
             boolean isRejected = verdict.effect() == Effect.REJECTED;
-            judged.add(isRejected && "".equals(answers.get(document)) ? verdict.taken() : verdict);
+            judged.add(isRejected && "".equals(answers.get(document)) ? verdict.accepted() : verdict);
             if (isRejected) {
                 rejected.add(document);
             }
@@ -167,14 +167,14 @@ public final class Change {
                         0));
             }
         });
-        return new Change(judged, applied, hint, applier, asides, builds, redactor, shell.context());
+        return new Change(judged, applied, hint, applier, skippedFiles, builds, redactor, shell.context());
     }
 
     /** Returns the plan with commands that name this kubectl context. */
     public Change inContext(String context) {
         String program = new ShellLine(context, redactor::message).program();
         String notes = hint.replace("kubectl -n ", program + " -n ");
-        return new Change(verdicts, applied, notes, applier, asides, builds, redactor, context);
+        return new Change(verdicts, applied, notes, applier, skippedFiles, builds, redactor, context);
     }
 
     /** The rules that are not specific to a system. */
@@ -209,19 +209,19 @@ public final class Change {
     }
 
     /** Checks an object that is in both versions, and returns whether it changed. */
-    private static boolean kept(
+    private static boolean checkExisting(
             Pair pair,
             Document before,
             Document after,
             Versions versions,
-            List<SystemRules> systems,
+            List<SystemComparison> systems,
             RotationVerdicts credentials,
             Verdicts verdicts,
             List<StatefulSetPair> rolling) {
         Comparison comparison = Comparison.of(before, after);
         ChangedObject subject = new ChangedObject(pair, comparison.found(), versions, verdicts);
         boolean anew = pair.kind().equals("StatefulSet")
-                && new StatefulSetChange(subject, new Workload(before), new Workload(after)).isMadeAnew();
+                && new StatefulSetChange(subject, new Workload(before), new Workload(after)).isRecreated();
         if (!anew) {
             ServiceAccountKept.check(pair, before, after, verdicts);
         }
@@ -232,7 +232,7 @@ public final class Change {
         DefaultKept.check(subject, comparison.kept());
         List<Difference> metadata = new ArrayList<>(subject.below("metadata"));
         // AddedAndRemoved reports it once for the whole change.
-        metadata.removeIf(difference -> difference.behind(1).equals("namespace"));
+        metadata.removeIf(difference -> difference.segment(1).equals("namespace"));
         if (!metadata.isEmpty()) {
             StringJoiner paths = new StringJoiner("\n");
             for (Difference difference : metadata) {
@@ -274,9 +274,9 @@ public final class Change {
         return true;
     }
 
-    private static boolean isJudged(StatefulSetPair set, List<SystemRules> systems) {
-        for (SystemRules system : systems) {
-            if (system.judgesImages() && system.owns(set.after())) {
+    private static boolean isJudged(StatefulSetPair set, List<SystemComparison> systems) {
+        for (SystemComparison system : systems) {
+            if (system.checksDowngrades() && system.owns(set.after())) {
                 return true;
             }
         }
@@ -333,7 +333,7 @@ public final class Change {
     /** All steps, in a safe order; empty if there is nothing to do. */
     public List<Step> steps() {
         List<Step> stops = Procedure.stops(verdicts);
-        List<Step> steps = stops.isEmpty() ? applier.around(Procedure.steps(verdicts, applied, builds)) : stops;
+        List<Step> steps = stops.isEmpty() ? applier.adapt(Procedure.steps(verdicts, applied, builds)) : stops;
         return steps.stream().map(step -> step.printedBy(shell)).toList();
     }
 
@@ -359,8 +359,8 @@ public final class Change {
     }
 
     /** The files of both versions that were not compared. */
-    List<Aside.Told> asides() {
-        return asides;
+    List<SkippedFile.Compared> skippedFiles() {
+        return skippedFiles;
     }
 
     /**
@@ -368,12 +368,12 @@ public final class Change {
      * to compare them.
      */
     public boolean isIncomplete() {
-        return asides.stream().anyMatch(Aside.Told::isOpen);
+        return skippedFiles.stream().anyMatch(SkippedFile.Compared::affectsCluster);
     }
 
     /** One line: {@code 1 rejected, 1 rolls 3 pods, 4 in place}. */
     public String summary() {
-        long open = asides.stream().filter(Aside.Told::isOpen).count();
+        long open = skippedFiles.stream().filter(SkippedFile.Compared::affectsCluster).count();
         return TextReport.summary(verdicts) + (open == 0 ? "" : ", " + open + " not compared");
     }
 

@@ -35,7 +35,7 @@ final class ClaimChange {
                 subject.add(Effect.IN_PLACE, GROWS, difference, difference.values());
             } else if (attributes) {
                 subject.inPlace(difference, "");
-            } else if (difference.after() == null && difference.behind(1).equals("volumeName")) {
+            } else if (difference.after() == null && difference.segment(1).equals("volumeName")) {
                 // The volume binder sets it, so only manifests that were exported from a cluster have it.
                 subject.add(Effect.NOTHING, CommonRules.KEPT, difference, difference.values() + ": kept");
             } else {

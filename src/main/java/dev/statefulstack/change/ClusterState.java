@@ -58,7 +58,7 @@ final class ClusterState {
                 // Secrets are never read from the cluster.
                 unknown.add(pair.kind());
             } else if (fresh == null) {
-                if (old != null && isMade(old)) {
+                if (old != null && isGenerated(old)) {
                     if (stacks.contains(stack(old))) {
                         before.add(StoredObject.of(old).over(null));
                     } else {
@@ -80,7 +80,7 @@ final class ClusterState {
     }
 
     /** Whether a stack generated the object, as opposed to a controller that copied the stack's labels. */
-    private static boolean isMade(Document document) {
+    private static boolean isGenerated(Document document) {
         return Nodes.text(document.root(), "metadata", "labels", Labels.MANAGED_BY)
                         .equals(Labels.MANAGER)
                 && Nodes.items(document.root(), "metadata", "ownerReferences").isEmpty()
@@ -164,7 +164,7 @@ final class ClusterState {
     }
 
     /** Adjusts the rollout verdicts to the live status of each StatefulSet. */
-    List<Verdict> over(List<Verdict> verdicts) {
+    List<Verdict> withLiveStatus(List<Verdict> verdicts) {
         Map<String, Document> sets = new HashMap<>();
         for (Kept each : kept) {
             if (each.after().kind().equals("StatefulSet")) {
@@ -174,7 +174,7 @@ final class ClusterState {
         List<Verdict> all = new ArrayList<>();
         for (Verdict verdict : verdicts) {
             Document stored = sets.get(Matching.key(verdict.spot().object().document()));
-            all.add(stored != null && verdict.effect() == Effect.ROLLS ? YoungPods.waitFor(verdict, stored) : verdict);
+            all.add(stored != null && verdict.effect() == Effect.ROLLS ? RecentlyReadyPods.waitFor(verdict, stored) : verdict);
         }
         return all;
     }

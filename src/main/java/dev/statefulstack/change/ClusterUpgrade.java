@@ -53,7 +53,7 @@ record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersi
                         "Parallel, on 1.35",
                         "upgrade to 1.35.4 or later, or delete the broken pod manually");
             }
-            if (passes(28) && Nodes.holds(set.after().document().root(), INDEX_LABEL)) {
+            if (passes(28) && Nodes.contains(set.after().document().root(), INDEX_LABEL)) {
                 verdicts.add(
                         Effect.AT_RISK,
                         POD_INDEX,

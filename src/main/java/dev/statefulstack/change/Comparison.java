@@ -40,7 +40,7 @@ final class Comparison {
     }
 
     /** Every string below these keys is a resource quantity. */
-    private static final List<String> AMOUNTS =
+    private static final List<String> QUANTITIES =
             List.of("limits", "requests", "capacity", "sizeLimit", "hard", "podFixed", "divisor", "target");
 
     private final List<Difference> found = new ArrayList<>();
@@ -205,7 +205,7 @@ final class Comparison {
      * service account, which the API server also stores in the deprecated field.
      */
     private static boolean isKept(List<String> path, @Nullable Node before, @Nullable Node after) {
-        return (Shape.isUnwritten(before) && (after == null || Shape.isUnwritten(after)))
+        return (KindDefaults.isDefaulted(before) && (after == null || KindDefaults.isDefaulted(after)))
                 || (after == null && path.get(path.size() - 1).equals("serviceAccountName"));
     }
 
@@ -216,11 +216,11 @@ final class Comparison {
         if (old.kind() == now.kind() && old.text().equals(now.text())) {
             return true;
         }
-        if (Collections.disjoint(path, AMOUNTS)) {
+        if (Collections.disjoint(path, QUANTITIES)) {
             return false;
         }
         boolean asText = byBytes && path.size() > 1 && path.get(1).equals("template");
-        return asText ? Quantities.isStoredAlike(old.text(), now.text()) : Quantities.isEqual(old.text(), now.text());
+        return asText ? Quantities.hasSameCanonicalForm(old.text(), now.text()) : Quantities.isEqual(old.text(), now.text());
     }
 
     private Difference difference(

@@ -15,7 +15,7 @@ import java.util.Map;
  * pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
  */
 final class ConfigChange {
-    private static final Rule FROZEN = Rule.fatal(
+    private static final Rule IMMUTABLE = Rule.fatal(
             "config-immutable",
             "an object with immutable: true can never change again, not even this field",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidateConfigMapUpdate, ValidateSecretUpdate");
@@ -60,11 +60,11 @@ final class ConfigChange {
         if (frozen && (!data.isEmpty() || !subject.below("immutable").isEmpty())) {
             subject.add(
                     Effect.REJECTED,
-                    FROZEN,
+                    IMMUTABLE,
                     pair.spot("data"),
                     keys(data),
                     new ConfigUsers(subject, credentials, data)
-                            .restart(Remedy.steps().again(pair.document())));
+                            .restart(Remedy.steps().recreate(pair.document())));
             return;
         }
         for (Difference difference : subject.below("type")) {
@@ -73,7 +73,7 @@ final class ConfigChange {
                     TYPE,
                     difference,
                     difference.values(),
-                    Remedy.steps().again(pair.document()));
+                    Remedy.steps().recreate(pair.document()));
         }
         for (Difference difference : subject.below("immutable")) {
             subject.inPlace(difference, "from now on, the object can never be changed");
@@ -89,10 +89,10 @@ final class ConfigChange {
         if (!pair.isRenamed() || !difference.startsWith("metadata")) {
             return false;
         }
-        if (!difference.behind(1).equals("annotations")) {
-            return difference.behind(1).equals("name");
+        if (!difference.segment(1).equals("annotations")) {
+            return difference.segment(1).equals("name");
         }
-        String key = difference.behind(2);
+        String key = difference.segment(2);
         return key.isEmpty()
                 || key.equals(Labels.BASE_NAME)
                 || Pruning.exemption(Collections.emptyMap()).containsKey(key);
@@ -133,7 +133,7 @@ final class ConfigChange {
     /** Whether it is a key of {@code stringData} that no manifest has any more. */
     private boolean isKept(Difference difference) {
         Pair pair = subject.pair();
-        String key = difference.behind(1);
+        String key = difference.segment(1);
         boolean kept = difference.after() == null
                 && pair.before() != null
                 && Nodes.find(pair.before().root(), "stringData", key) != null;

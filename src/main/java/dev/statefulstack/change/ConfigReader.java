@@ -18,9 +18,9 @@ record ConfigReader(Workload workload, String kind, String name, Set<String> key
     /**
      * A mount with changed files.
      *
-     * @param isFixed whether the files stay as they are until the container starts again
+     * @param isSubPath whether the files stay as they are until the container starts again
      */
-    record Mount(String path, boolean isFixed) {}
+    record Mount(String path, boolean isSubPath) {}
 
     private boolean isSecret() {
         return kind.equals("Secret");

@@ -39,7 +39,7 @@ final class ConfigUsers {
         this.credentials = credentials;
         Pair pair = subject.pair();
         Set<String> keys = new TreeSet<>();
-        data.forEach(difference -> keys.add(difference.behind(1)));
+        data.forEach(difference -> keys.add(difference.segment(1)));
         for (Document document : subject.versions().after().naming(pair.namespace(), pair.name())) {
             for (Workload workload : Workload.in(List.of(document))) {
                 add(new ConfigReader(
@@ -105,7 +105,7 @@ final class ConfigUsers {
             for (MapNode container : workload.allContainers()) {
                 List<ConfigReader.Mount> mounts = rest.mounts(container);
                 isRead |=
-                        !rest.variables(container).isEmpty() || mounts.stream().anyMatch(ConfigReader.Mount::isFixed);
+                        !rest.variables(container).isEmpty() || mounts.stream().anyMatch(ConfigReader.Mount::isSubPath);
                 hasFiles |= !mounts.isEmpty();
             }
             isRead |= reader.kind().equals(ValueSource.SECRET) && isReadByInitContainer(rest);
@@ -127,7 +127,7 @@ final class ConfigUsers {
     private static boolean needsRestart(Rotation rotation, ConfigReader reader) {
         MapNode container = rotation.container();
         return switch (rotation.credential().read()) {
-            case START, BY_HAND -> true;
+            case START, STORED_IN_SERVER -> true;
             case JOB -> false;
             // The kubelet does not update a file that is mounted with subPath.
             case RELOAD ->
@@ -136,13 +136,13 @@ final class ConfigUsers {
                                 reader.kind(),
                                 reader.name(),
                                 Collections.singleton(rotation.now().key()))
-                        .mounts(container).stream().anyMatch(ConfigReader.Mount::isFixed);
+                        .mounts(container).stream().anyMatch(ConfigReader.Mount::isSubPath);
             // Probes and hooks that authenticate with the variable are clients of their own server.
             case BOOTSTRAP ->
                 !rotation.variable().isEmpty()
                         && container.entries().stream()
                                 .anyMatch(field -> field.key().text().matches("lifecycle|.*Probe")
-                                        && Nodes.holds(field.value(), rotation.variable()));
+                                        && Nodes.contains(field.value(), rotation.variable()));
         };
     }
 

@@ -29,7 +29,7 @@ public final class Credential {
         /** When the Job that reads it runs. */
         JOB,
         /** The container reads it at startup, but the server stores a separate copy, which must be changed manually. */
-        BY_HAND
+        STORED_IN_SERVER
     }
 
     /** What {@code statefulstack secrets} generates for it. */
@@ -175,7 +175,7 @@ public final class Credential {
     }
 
     /** What the systems declare for a container. */
-    static List<Credential> in(Workload workload, MapNode container, List<SystemRules> systems) {
+    static List<Credential> in(Workload workload, MapNode container, List<SystemComparison> systems) {
         List<Credential> all = new ArrayList<>();
         systems.forEach(system -> all.addAll(system.credentials(workload, container)));
         // Other Jobs with a server's image are its clients.

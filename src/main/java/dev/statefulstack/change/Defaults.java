@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Defaults {
     /** Maps in which an empty string or {@code false} is a value: string maps, and one whose fields are all pointers. */
-    private static final List<String> TEXTS = List.of(
+    private static final List<String> STRING_MAPS = List.of(
             "labels",
             "annotations",
             "matchLabels",
@@ -86,11 +86,11 @@ final class Defaults {
                 .remove("status")
                 .in("metadata", Defaults::metadata)
                 .done();
-        if (!isOwn(Nodes.text(root, "apiVersion"))) {
+        if (!isBuiltIn(Nodes.text(root, "apiVersion"))) {
             return withoutNulls(root);
         }
-        MapNode tidy = tidy(root);
-        return Shape.of(document.kind())
+        MapNode tidy = withoutZeroValues(root);
+        return KindDefaults.of(document.kind())
                 .fill(
                         switch (document.kind()) {
                             case "StatefulSet", "Deployment", "DaemonSet", "ReplicaSet" ->
@@ -135,7 +135,7 @@ final class Defaults {
     }
 
     /** Whether the API group is built in: the core group, a name without dots, or a subdomain of k8s.io. */
-    private static boolean isOwn(String apiVersion) {
+    private static boolean isBuiltIn(String apiVersion) {
         int slash = apiVersion.indexOf('/');
         String group = slash < 0 ? "" : apiVersion.substring(0, slash);
         return group.indexOf('.') < 0 || group.endsWith(".k8s.io");
@@ -158,7 +158,7 @@ final class Defaults {
                         labels -> new Fields(labels).remove(NAMESPACE_LABEL).done())
                 .done();
         // Custom resources have the same metadata as all kinds, so empty maps and lists are not stored there either.
-        return tidy(written);
+        return withoutZeroValues(written);
     }
 
     // ---- zero values
@@ -182,33 +182,33 @@ final class Defaults {
         return node instanceof MapNode map ? withoutNulls(map) : node;
     }
 
-    private static MapNode tidy(MapNode map) {
+    private static MapNode withoutZeroValues(MapNode map) {
         List<MapNode.Entry> kept = new ArrayList<>();
         for (MapNode.Entry entry : map.entries()) {
             String key = entry.key().text();
             Node value = entry.value();
-            if (!isNothing(key, value)) {
-                kept.add(new MapNode.Entry(entry.key(), TEXTS.contains(key) ? value : tidy(value)));
+            if (!isZeroValue(key, value)) {
+                kept.add(new MapNode.Entry(entry.key(), STRING_MAPS.contains(key) ? value : withoutZeroValues(value)));
             }
         }
         return new MapNode(kept, map.position());
     }
 
-    private static Node tidy(Node node) {
+    private static Node withoutZeroValues(Node node) {
         if (node instanceof MapNode map) {
-            return tidy(map);
+            return withoutZeroValues(map);
         }
         if (node instanceof ListNode list) {
             List<Node> items = new ArrayList<>();
             for (Node item : list.items()) {
-                items.add(tidy(item));
+                items.add(withoutZeroValues(item));
             }
             return new ListNode(items, list.position());
         }
         return node;
     }
 
-    private static boolean isNothing(String key, Node value) {
+    private static boolean isZeroValue(String key, Node value) {
         if (value instanceof ScalarNode scalar) {
             return switch (scalar.kind()) {
                 case NULL -> true;
@@ -222,7 +222,7 @@ final class Defaults {
         if (value instanceof ListNode list) {
             return list.items().isEmpty();
         }
-        return TEXTS.contains(key) && ((MapNode) value).entries().isEmpty();
+        return STRING_MAPS.contains(key) && ((MapNode) value).entries().isEmpty();
     }
 
     // ---- defaults that depend on other fields
@@ -234,8 +234,8 @@ final class Defaults {
                 fields.put("serviceAccountName", ScalarNode.string(fields.text("serviceAccount")));
             }
             return fields.remove("serviceAccount")
-                    .each("initContainers", container -> pulled(container, "image", "imagePullPolicy"))
-                    .each("containers", container -> pulled(container, "image", "imagePullPolicy"))
+                    .each("initContainers", container -> withPullPolicy(container, "image", "imagePullPolicy"))
+                    .each("containers", container -> withPullPolicy(container, "image", "imagePullPolicy"))
                     .each("volumes", Defaults::volume)
                     .done();
         });
@@ -270,7 +270,7 @@ final class Defaults {
                         .done();
     }
 
-    private static MapNode pulled(MapNode map, String image, String policy) {
+    private static MapNode withPullPolicy(MapNode map, String image, String policy) {
         Fields fields = new Fields(map);
         ImageReference reference = ImageReference.parse(fields.text(image));
         boolean moves = reference != null
@@ -286,7 +286,7 @@ final class Defaults {
         if (volume.entries().size() == 1 && fields.has("name")) {
             fields.orElse("emptyDir", new MapNode(List.of()));
         }
-        return fields.in("image", image -> pulled(image, "reference", "pullPolicy"))
+        return fields.in("image", image -> withPullPolicy(image, "reference", "pullPolicy"))
                 .in(
                         "ephemeral",
                         own -> new Fields(own)
@@ -324,7 +324,7 @@ final class Defaults {
         return new Fields(template)
                 .in(
                         "metadata",
-                        metadata -> tidy(new Fields(metadata)
+                        metadata -> withoutZeroValues(new Fields(metadata)
                                 .in(
                                         "labels",
                                         labels -> new Fields(labels)

@@ -36,7 +36,7 @@ record Difference(
     }
 
     /** The path segment at this index; empty if the path is shorter. */
-    String behind(int keys) {
+    String segment(int keys) {
         return path.size() > keys ? path.get(keys) : "";
     }
 

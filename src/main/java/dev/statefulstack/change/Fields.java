@@ -34,7 +34,7 @@ final class Fields {
 
     /** Sets a default, unless the field is present. */
     Fields orElse(String key, Node value) {
-        entries.putIfAbsent(key, new MapNode.Entry(key, Shape.unwritten(value, position)));
+        entries.putIfAbsent(key, new MapNode.Entry(key, KindDefaults.defaulted(value, position)));
         return this;
     }
 

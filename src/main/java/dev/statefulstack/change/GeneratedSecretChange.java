@@ -51,7 +51,7 @@ final class GeneratedSecretChange {
                     Effect.AT_RISK,
                     KEY_NOT_ADDED,
                     pair.spot("spec", "target"),
-                    "the Secret " + Secrets.givenBy(pair.document()) + " exists without " + String.join(", ", now),
+                    "the Secret " + Secrets.providedBy(pair.document()) + " exists without " + String.join(", ", now),
                     "put new keys into a Secret of their own. Or recreate the Secret by hand, with its old values and"
                             + " the new keys, and then allow this rule");
         }
@@ -66,7 +66,7 @@ final class GeneratedSecretChange {
         }
         for (Pair pair : versions.pairs()) {
             Document document = pair.document();
-            String secret = Secrets.givenBy(document);
+            String secret = Secrets.providedBy(document);
             if (pair.before() == null
                     && Secrets.isCertificate(document)
                     && newCas.contains(pair.namespace() + "/" + Nodes.text(document.root(), "spec", "issuerRef", "name"))

@@ -108,7 +108,7 @@ final class Git {
     /** The blob id of a symbolic link's target; empty if the target is not a file of the revision. */
     private String target(String place, String path) {
         String name = place + (place.endsWith(":") || place.endsWith("/") ? "" : "/") + path;
-        String[] words = text(ask(place, name + "\n", "cat-file", "--batch-check", "--follow-symlinks"))
+        String[] words = text(runWithInput(place, name + "\n", "cat-file", "--batch-check", "--follow-symlinks"))
                 .strip()
                 .split(" ", -1);
         return words.length == 3 && words[1].equals("blob") ? words[0] : "";
@@ -120,10 +120,10 @@ final class Git {
 
     /** Returns the command's output. {@code place} is the user's argument, for error messages. */
     private byte[] run(String place, String... arguments) {
-        return ask(place, "", arguments);
+        return runWithInput(place, "", arguments);
     }
 
-    private byte[] ask(String place, String input, String... arguments) {
+    private byte[] runWithInput(String place, String input, String... arguments) {
         List<String> command = new ArrayList<>(List.of("git", "-C", directory.toString()));
         command.addAll(List.of(arguments));
         Program.Answer answer = Program.run(command, SECONDS, input);

@@ -7,7 +7,7 @@ import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ final class Invalid {
             "kubernetes/kubernetes pkg/apis/*/validation/validation.go");
 
     /** The lint rules for such errors. The API server accepts manifests that break the other rules. */
-    private static final List<String> REFUSED = List.of(
+    private static final List<String> REJECTED = List.of(
             "container-duplicate",
             "env-name-illegal",
             "fields-conflict",
@@ -47,11 +47,11 @@ final class Invalid {
 
     static List<Finding> in(Document document, KubernetesVersion version) {
         Report report = Report.unredacted();
-        Checks.runAll(new Inventory(List.of(document.reportingTo(report)), version));
+        GeneralChecks.runAll(new Inventory(List.of(document.reportingTo(report)), version));
         List<Finding> refused = new ArrayList<>();
         for (Finding finding : report.findings()) {
             // A variable is substituted before the apply, so its value cannot be validated here.
-            if (REFUSED.contains(finding.id()) && !FieldTypes.hasVariable(finding.what())) {
+            if (REJECTED.contains(finding.id()) && !FieldTypes.hasVariable(finding.what())) {
                 refused.add(finding);
             }
         }

@@ -23,8 +23,8 @@ final class JsonReport {
         }
         Map<String, @Nullable Object> report = Json.object(
                 "summary", change.summary(), "applicable", change.isApplicable(), "steps", steps, "verdicts", verdicts);
-        if (!change.asides().isEmpty()) {
-            report.put("notCompared", asides(change));
+        if (!change.skippedFiles().isEmpty()) {
+            report.put("notCompared", skippedFiles(change));
         }
         return report;
     }
@@ -60,12 +60,12 @@ final class JsonReport {
                 "environments", each(changes));
     }
 
-    private static List<Object> asides(Change change) {
+    private static List<Object> skippedFiles(Change change) {
         List<Object> asides = new ArrayList<>();
-        for (Aside.Told told : change.asides()) {
+        for (SkippedFile.Compared told : change.skippedFiles()) {
             Map<String, @Nullable Object> aside =
-                    Json.object("what", told.aside().what(), "changed", told.isOpen());
-            aside.put("place", of(told.aside().position()));
+                    Json.object("what", told.skipped().what(), "changed", told.affectsCluster());
+            aside.put("place", of(told.skipped().position()));
             asides.add(aside);
         }
         return asides;

@@ -10,7 +10,7 @@ import java.util.List;
 /** kubectl commands that are safe to paste into a shell, whatever the manifests contain. */
 public final class Kubectl {
     /** No cluster runs more pods of one StatefulSet. The limit keeps an absurd replica count from exhausting memory. */
-    static final int MOST_PODS = 10_000;
+    static final int MAX_PODS = 10_000;
 
     private Kubectl() {}
 
@@ -34,7 +34,7 @@ public final class Kubectl {
     /** The StatefulSet's pod names, the highest ordinal first. */
     public static List<String> pods(Workload set) {
         List<String> pods = new ArrayList<>();
-        for (int i = Math.min(set.replicas(), MOST_PODS) - 1; i >= 0; i--) {
+        for (int i = Math.min(set.replicas(), MAX_PODS) - 1; i >= 0; i--) {
             pods.add(set.name() + "-" + (set.firstOrdinal() + i));
         }
         return pods;
@@ -45,6 +45,6 @@ public final class Kubectl {
         if (!Printable.line(text).equals(text)) {
             return "$'" + Printable.line(text.replace("\\", "\\\\").replace("'", "\\'")) + "'";
         }
-        return !text.isEmpty() && Names.holdsOnly(text, "._-/:=@,") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return !text.isEmpty() && Names.containsOnly(text, "._-/:=@,") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

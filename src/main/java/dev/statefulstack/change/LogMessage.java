@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * LogMessage.of("waiting for leader to bootstrap", Fact.empty()).until("bootstrapped from leader")
  * }</pre>
  *
- * @param words a case-insensitive pattern that is found in one line
+ * @param pattern a case-insensitive pattern that is found in one line
  * @param facts what the line proves
- * @param over a later line with this pattern cancels the message; null for none
+ * @param resolvedBy a later line with this pattern cancels the message; null for none
  */
 public record LogMessage(
-        Pattern words,
+        Pattern pattern,
         Function<String, List<Fact>> facts,
-        @Nullable Pattern over) {
+        @Nullable Pattern resolvedBy) {
     /** For a message that always proves the same. {@code doctor} quotes the line after a problem. */
     public static LogMessage of(String words, Fact... facts) {
         List<Fact> all = List.of(facts);
@@ -41,6 +41,6 @@ public record LogMessage(
 
     /** A later line with this pattern shows that the problem is resolved. */
     public LogMessage until(String later) {
-        return new LogMessage(words, facts, Pattern.compile(later, Pattern.CASE_INSENSITIVE));
+        return new LogMessage(pattern, facts, Pattern.compile(later, Pattern.CASE_INSENSITIVE));
     }
 }

@@ -15,7 +15,7 @@ final class MarkdownReport {
     private static final String MARK = "<!-- statefulstack plan -->\n";
 
     /** GitHub rejects comments of more than 65536 characters. Source: its GraphQL schema, AddCommentInput. */
-    private static final int LONGEST = 60_000;
+    private static final int MAX_LENGTH = 60_000;
 
     private MarkdownReport() {}
 
@@ -34,11 +34,11 @@ final class MarkdownReport {
             risks(change, out);
             procedure(change, out);
             String details = "```text\n" + fenced(TextReport.objects(change)) + "```\n";
-            boolean fits = out.length() + details.length() < LONGEST;
+            boolean fits = out.length() + details.length() < MAX_LENGTH;
             if (!change.verdicts().isEmpty()) {
                 folded("Everything that changes", fits ? details : "It is too long for a comment: run `plan`.\n", out);
             }
-            asides(change, out);
+            skippedFiles(change, out);
         });
         if (same.length() > 0) {
             out.append("Nothing changes in ").append(same).append(".\n");
@@ -61,14 +61,14 @@ final class MarkdownReport {
         }
         out.append("| | what | why |\n|---|---|---|\n");
         Set<Rule> explained = new HashSet<>();
-        for (Verdict verdict : risks.subList(0, Math.min(Overview.MOST, risks.size()))) {
+        for (Verdict verdict : risks.subList(0, Math.min(Overview.MAX_ITEMS, risks.size()))) {
             String why = explained.add(verdict.rule()) ? verdict.rule().why() : "see " + verdict.id() + " above";
             out.append("| **").append(verdict.effect()).append("** | ");
             out.append(text(verdict.spot().object().title())).append("<br>");
             out.append(text(verdict.what())).append(" [").append(verdict.id()).append("] | ");
             out.append(text(why)).append(" |\n");
         }
-        int more = risks.size() - Overview.MOST;
+        int more = risks.size() - Overview.MAX_ITEMS;
         out.append(more > 0 ? "\n" + Counts.of(more, "more is", "more are") + " in the details.\n\n" : "\n");
     }
 
@@ -97,8 +97,8 @@ final class MarkdownReport {
     }
 
     /** Changed files that were not compared are never collapsed. */
-    private static void asides(Change change, StringBuilder out) {
-        String asides = TextReport.asides(change);
+    private static void skippedFiles(Change change, StringBuilder out) {
+        String asides = TextReport.skippedFiles(change);
         if (change.isIncomplete()) {
             out.append("**These files were not compared:**\n\n```text\n")
                     .append(fenced(asides))

@@ -10,7 +10,7 @@ import dev.statefulstack.tree.Position;
 import dev.statefulstack.yaml.YamlDocument;
 import dev.statefulstack.yaml.YamlProblem;
 import dev.statefulstack.yaml.YamlReader;
-import dev.statefulstack.yaml.YamlText;
+import dev.statefulstack.yaml.ParsedFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ public final class ObjectText {
 
     /** @param name what to call the string in positions */
     public ObjectText(String name, String yaml) {
-        YamlText text = YamlReader.read(name, yaml.getBytes(StandardCharsets.UTF_8));
+        ParsedFile text = YamlReader.read(name, yaml.getBytes(StandardCharsets.UTF_8));
         for (YamlProblem problem : text.problems()) {
             if (problem.kind() == YamlProblem.Kind.DUPLICATE_KEY) {
                 duplicateKeys.put(problem.position(), problem);

@@ -20,20 +20,20 @@ final class OtherChange {
             "kubernetes/kubernetes pkg/apis/rbac/validation, kubernetes/kubernetes pkg/apis/storage/validation, kubernetes/kubernetes pkg/apis/scheduling/validation");
 
     /** The immutable fields, by kind. */
-    private static final Map<String, List<String>> FROZEN = new LinkedHashMap<>();
+    private static final Map<String, List<String>> IMMUTABLE_FIELDS = new LinkedHashMap<>();
 
     /** The only mutable fields of the spec, for kinds whose spec is mostly immutable. */
-    private static final Map<String, List<String>> FREE = new LinkedHashMap<>();
+    private static final Map<String, List<String>> MUTABLE_FIELDS = new LinkedHashMap<>();
 
     static {
-        FROZEN.put("RoleBinding", List.of("roleRef"));
-        FROZEN.put("ClusterRoleBinding", List.of("roleRef"));
-        FROZEN.put("StorageClass", List.of("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode"));
-        FROZEN.put("PriorityClass", List.of("value", "preemptionPolicy"));
-        FROZEN.put("RuntimeClass", List.of("handler"));
-        FROZEN.put("IngressClass", List.of("spec.controller"));
-        FROZEN.put("ReplicaSet", List.of("spec.selector"));
-        FREE.put(
+        IMMUTABLE_FIELDS.put("RoleBinding", List.of("roleRef"));
+        IMMUTABLE_FIELDS.put("ClusterRoleBinding", List.of("roleRef"));
+        IMMUTABLE_FIELDS.put("StorageClass", List.of("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode"));
+        IMMUTABLE_FIELDS.put("PriorityClass", List.of("value", "preemptionPolicy"));
+        IMMUTABLE_FIELDS.put("RuntimeClass", List.of("handler"));
+        IMMUTABLE_FIELDS.put("IngressClass", List.of("spec.controller"));
+        IMMUTABLE_FIELDS.put("ReplicaSet", List.of("spec.selector"));
+        MUTABLE_FIELDS.put(
                 "PersistentVolume",
                 List.of(
                         "accessModes",
@@ -43,21 +43,21 @@ final class OtherChange {
                         "persistentVolumeReclaimPolicy",
                         "storageClassName",
                         "volumeAttributesClassName"));
-        FREE.put("Pod", List.of());
+        MUTABLE_FIELDS.put("Pod", List.of());
     }
 
     private OtherChange() {}
 
     static void check(ChangedObject subject) {
         for (Difference difference : subject.differences()) {
-            String field = difference.behind(0);
-            if (isFrozen(subject.pair().kind(), difference)) {
+            String field = difference.segment(0);
+            if (isImmutable(subject.pair().kind(), difference)) {
                 subject.add(
                         Effect.REJECTED,
                         IMMUTABLE,
                         difference,
                         difference.values(),
-                        keepDisk(subject.pair()).again(subject.pair().document()));
+                        keepDisk(subject.pair()).recreate(subject.pair().document()));
             } else if (!field.equals("metadata") && !field.equals("apiVersion")) {
                 subject.inPlace(difference, "");
             }
@@ -77,22 +77,22 @@ final class OtherChange {
                         List.of(Actions.call(before, "patch", "pv", before.name(), "-p", patch)));
     }
 
-    private static boolean isFrozen(String kind, Difference difference) {
-        List<String> free = FREE.get(kind);
+    private static boolean isImmutable(String kind, Difference difference) {
+        List<String> free = MUTABLE_FIELDS.get(kind);
         if (free != null) {
-            return difference.startsWith("spec") && !free.contains(difference.behind(1)) && !isFree(kind, difference);
+            return difference.startsWith("spec") && !free.contains(difference.segment(1)) && !isMutable(kind, difference);
         }
         String path = difference.path(0) + ".";
-        return FROZEN.getOrDefault(kind, List.of()).stream().anyMatch(field -> path.startsWith(field + "."));
+        return IMMUTABLE_FIELDS.getOrDefault(kind, List.of()).stream().anyMatch(field -> path.startsWith(field + "."));
     }
 
     /** Source: pkg/apis/core/validation/validation.go ValidatePodUpdate, ValidatePersistentVolumeUpdate. */
-    private static boolean isFree(String kind, Difference difference) {
+    private static boolean isMutable(String kind, Difference difference) {
         Node before = difference.before();
         Node after = difference.after();
-        return switch (difference.behind(1)) {
+        return switch (difference.segment(1)) {
             case "nodeAffinity" -> before == null && difference.path().size() == 2 && kind.equals("PersistentVolume");
-            case "containers", "initContainers" -> difference.behind(3).equals("image");
+            case "containers", "initContainers" -> difference.segment(3).equals("image");
             case "activeDeadlineSeconds" -> number(after) < number(before);
             case "tolerations" -> size(after) > size(before);
             case "schedulingGates" -> size(after) < size(before);

@@ -15,7 +15,7 @@ import java.util.Set;
 /** The opening of the text and Markdown reports: whether a change can be applied, and what it restarts. */
 final class Overview {
     /** Longer lists hide what matters. The details have every item. */
-    static final int MOST = 10;
+    static final int MAX_ITEMS = 10;
 
     private final Change change;
     private final List<Step> steps;
@@ -98,8 +98,8 @@ final class Overview {
     private static void add(List<String> lines, String label, Collection<String> items) {
         if (!items.isEmpty()) {
             lines.add(label + ": "
-                    + String.join(", ", items.stream().limit(MOST).toList())
-                    + (items.size() > MOST ? " and " + (items.size() - MOST) + " more" : ""));
+                    + String.join(", ", items.stream().limit(MAX_ITEMS).toList())
+                    + (items.size() > MAX_ITEMS ? " and " + (items.size() - MAX_ITEMS) + " more" : ""));
         }
     }
 

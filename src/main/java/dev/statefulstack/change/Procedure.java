@@ -48,7 +48,7 @@ final class Procedure {
     static List<Step> stops(List<Verdict> verdicts) {
         Set<Step> stops = new LinkedHashSet<>();
         for (Verdict verdict : verdicts) {
-            if (verdict.stops()) {
+            if (verdict.blocksApply()) {
                 stops.add(new Step(
                         verdict.spot().object().document() + ": "
                                 + verdict.remedy().fix(),
@@ -98,7 +98,7 @@ final class Procedure {
             collect(remedy.after(), after);
             remedy.servers().forEach(server -> servers.add(Matching.key(server)));
             remedy.clients().forEach(client -> clients.add(Matching.key(client)));
-            for (Workload set : remedy.inTurn()) {
+            for (Workload set : remedy.sequential()) {
                 inTurn.putIfAbsent(Matching.key(set.document()), set);
             }
         }

@@ -43,7 +43,7 @@ final class Recreation {
         grow(remedy);
         keepClass(remedy);
         if (stops) {
-            return remedy.stopFirst(set).again(before.document());
+            return remedy.stopFirst(set).recreate(before.document());
         }
         relabel(remedy);
         boolean restarts = !addedClaims().isEmpty() || service;

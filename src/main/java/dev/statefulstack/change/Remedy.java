@@ -28,7 +28,7 @@ public final class Remedy {
     private final Set<Document> servers = new LinkedHashSet<>();
     private final Set<Document> clients = new LinkedHashSet<>();
     private final List<Step> after = new ArrayList<>();
-    private final List<Workload> inTurn = new ArrayList<>();
+    private final List<Workload> sequential = new ArrayList<>();
     private final Map<Applier.Tool, String> fixes = new EnumMap<>(Applier.Tool.class);
     private Applier.@Nullable Tool preventedBy;
     private boolean deletesData;
@@ -62,7 +62,7 @@ public final class Remedy {
     }
 
     /** Deletes an object before it is applied, because it cannot change. */
-    Remedy again(Document document) {
+    Remedy recreate(Document document) {
         return replace(document + " is deleted and created again.", List.of(Actions.delete(document)));
     }
 
@@ -164,8 +164,8 @@ public final class Remedy {
     }
 
     /** Applies these StatefulSets one at a time, each after the previous rollout has finished. */
-    public Remedy inTurn(List<Workload> sets) {
-        inTurn.addAll(sets);
+    public Remedy sequential(List<Workload> sets) {
+        sequential.addAll(sets);
         return this;
     }
 
@@ -276,8 +276,8 @@ public final class Remedy {
         return after;
     }
 
-    List<Workload> inTurn() {
-        return inTurn;
+    List<Workload> sequential() {
+        return sequential;
     }
 
     /** Empty if the tool needs no special fix. */
@@ -297,6 +297,6 @@ public final class Remedy {
                 || !then.isEmpty()
                 || !awaited.isEmpty()
                 || !after.isEmpty()
-                || !inTurn.isEmpty();
+                || !sequential.isEmpty();
     }
 }

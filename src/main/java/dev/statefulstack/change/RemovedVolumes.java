@@ -11,7 +11,7 @@ public final class RemovedVolumes {
     private RemovedVolumes() {}
 
     /** Without commands, for a system whose data is moved manually: pasting the steps must not delete the only copy. */
-    public static Remedy byHand(Remedy remedy, StatefulSetPair set) {
+    public static Remedy manually(Remedy remedy, StatefulSetPair set) {
         return set.isClaimDeleted() || set.before().claimTemplates().isEmpty()
                 ? remedy
                 : remedy.after(title(set), List.of());

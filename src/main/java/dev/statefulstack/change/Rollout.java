@@ -31,7 +31,7 @@ record Rollout(Workload set, List<String> pods, KubernetesVersion version) {
         int last = Math.min(before.firstOrdinal() + before.replicas(), after.firstOrdinal() + after.replicas()) - 1;
         List<String> pods = new ArrayList<>();
         for (int ordinal = last;
-                pods.size() < Kubectl.MOST_PODS && ordinal >= Math.max(first, after.firstOrdinal() + partition);
+                pods.size() < Kubectl.MAX_PODS && ordinal >= Math.max(first, after.firstOrdinal() + partition);
                 ordinal--) {
             pods.add(after.name() + "-" + ordinal);
         }

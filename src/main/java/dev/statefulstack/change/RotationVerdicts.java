@@ -31,7 +31,7 @@ public final class RotationVerdicts {
             "config-only-at-founding",
             "the server reads this only at bootstrap, so it keeps the old value, and rejects clients that have the new one",
             "docker-library/postgres docker-entrypoint.sh; RabbitMQ and Elastic documentation: passwords of users");
-    private static final Rule BY_HAND = Rule.warning(
+    private static final Rule STORED_IN_SERVER = Rule.warning(
             "credential-stored-in-server",
             "the server stores its users itself, so a new value in a Secret does not rotate the stored password",
             "the system's documentation");
@@ -167,7 +167,7 @@ public final class RotationVerdicts {
         }
         switch (credential.read()) {
             case BOOTSTRAP -> bootstrap(rotation);
-            case BY_HAND -> changeInServer(rotation, draft(Effect.AT_RISK, BY_HAND, rotation, Remedy.steps()));
+            case STORED_IN_SERVER -> changeInServer(rotation, draft(Effect.AT_RISK, STORED_IN_SERVER, rotation, Remedy.steps()));
             case JOB -> job(rotation);
             case RELOAD, START -> serverFirst(rotation);
         }

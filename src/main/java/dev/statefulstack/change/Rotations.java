@@ -19,7 +19,7 @@ final class Rotations {
     private record Use(MapNode container, Credential credential, String variable, List<ValueSource> sources) {}
 
     private final Versions versions;
-    private final List<SystemRules> systems;
+    private final List<SystemComparison> systems;
     private final StoredValues before;
     private final StoredValues after;
     private final Map<String, List<Rotation>> byWorkload = new LinkedHashMap<>();
@@ -27,7 +27,7 @@ final class Rotations {
     /** Jobs that are gone, by namespace and pod labels: a Job with another template gets another name. */
     private final Map<String, Workload> goneJobs = new HashMap<>();
 
-    Rotations(Versions versions, List<SystemRules> systems) {
+    Rotations(Versions versions, List<SystemComparison> systems) {
         this.versions = versions;
         this.systems = systems;
         before = new StoredValues(versions.before());

@@ -18,7 +18,7 @@ public final class RunningNotes {
     }
 
     /** Appends one line per note to the other notes. */
-    static String after(String others, List<Document> stored, List<Document> applied, List<SystemRules> systems) {
+    static String after(String others, List<Document> stored, List<Document> applied, List<SystemComparison> systems) {
         Set<String> running = new HashSet<>();
         for (Workload set : Workload.statefulSetsIn(stored)) {
             if (isRunning(set)) {
@@ -29,7 +29,7 @@ public final class RunningNotes {
         }
         List<String> lines = new ArrayList<>(others.isEmpty() ? List.of() : List.of(others));
         for (Workload set : Workload.statefulSetsIn(applied)) {
-            for (SystemRules system : systems) {
+            for (SystemComparison system : systems) {
                 String note = running.contains(set.namespace() + "/" + set.name()) && system.owns(set)
                         ? system.onceRunning(set)
                         : "";

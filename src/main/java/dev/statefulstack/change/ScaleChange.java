@@ -30,7 +30,7 @@ final class ScaleChange {
 
     private ScaleChange() {}
 
-    static void check(ChangedObject subject, StatefulSetPair set, List<SystemRules> systems) {
+    static void check(ChangedObject subject, StatefulSetPair set, List<SystemComparison> systems) {
         List<Difference> differences = subject.below("spec", "replicas");
         if (differences.isEmpty() || set.before().replicas() == set.after().replicas()) {
             return;
@@ -44,7 +44,7 @@ final class ScaleChange {
             return;
         }
         boolean known = false;
-        for (SystemRules system : systems) {
+        for (SystemComparison system : systems) {
             if (system.owns(set.after())) {
                 known = true;
                 ScaleContract contract = system.scaling(set, subject.versions());
@@ -115,7 +115,7 @@ final class ScaleChange {
         }
         Remedy remedy = Remedy.steps()
                 .before("Move data and votes off " + shown(set.removedPods()) + ", with the system's own tools.", List.of());
-        return new ScaleContract(Effect.AT_RISK, DOWN, majority(before, after), RemovedVolumes.byHand(remedy, set));
+        return new ScaleContract(Effect.AT_RISK, DOWN, majority(before, after), RemovedVolumes.manually(remedy, set));
     }
 
     private static ScaleContract voters(StatefulSetPair set) {

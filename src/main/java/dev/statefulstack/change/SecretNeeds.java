@@ -52,7 +52,7 @@ public final class SecretNeeds {
         }
     }
 
-    private final List<SystemRules> systems;
+    private final List<SystemComparison> systems;
     private final StoredValues stored;
     private final StackServices services;
     private final Map<String, References> secrets = new TreeMap<>();
@@ -60,7 +60,7 @@ public final class SecretNeeds {
     /** The Secrets that hold a system's credentials, by their name alone. */
     private final Map<String, Set<References>> originals = new HashMap<>();
 
-    private SecretNeeds(List<Document> documents, List<SystemRules> systems) {
+    private SecretNeeds(List<Document> documents, List<SystemComparison> systems) {
         this.systems = systems;
         Documents all = new Documents(documents);
         stored = new StoredValues(all);
@@ -68,7 +68,7 @@ public final class SecretNeeds {
     }
 
     /** Returns the Secrets that the pods need, sorted by namespace and name. */
-    public static List<SecretNeed> in(List<Document> documents, List<SystemRules> systems) {
+    public static List<SecretNeed> in(List<Document> documents, List<SystemComparison> systems) {
         SecretNeeds needs = new SecretNeeds(documents, systems);
         Workload.in(documents).forEach(needs::read);
         return needs.secrets.values().stream().map(needs::need).toList();

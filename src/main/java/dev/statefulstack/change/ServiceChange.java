@@ -84,10 +84,10 @@ final class ServiceChange {
         address();
         renamedPorts();
         for (Difference difference : subject.below("spec")) {
-            if (isFollowing(difference)) {
+            if (isDerived(difference)) {
                 continue;
             }
-            switch (difference.behind(1)) {
+            switch (difference.segment(1)) {
                 case "selector" -> {
                     // Checked below, as a whole.
                 }
@@ -111,8 +111,8 @@ final class ServiceChange {
     }
 
     /** Whether the difference only follows from a change of the cluster IP or the type. */
-    private boolean isFollowing(Difference difference) {
-        String field = difference.behind(1);
+    private boolean isDerived(Difference difference) {
+        String field = difference.segment(1);
         boolean written =
                 Nodes.find(before.root(), "spec", field) != null || Nodes.find(after.root(), "spec", field) != null;
         return !written
@@ -120,8 +120,8 @@ final class ServiceChange {
     }
 
     private void allocated(Difference difference, String what) {
-        String field = difference.behind(1);
-        boolean kept = (difference.after() == null || Shape.isUnwritten(difference.after()))
+        String field = difference.segment(1);
+        boolean kept = (difference.after() == null || KindDefaults.isDefaulted(difference.after()))
                 && (ALLOCATED.contains(field)
                         || field.equals("clusterIP")
                         || difference.path().contains("nodePort"));
@@ -175,7 +175,7 @@ final class ServiceChange {
                     NONE_KEPT,
                     spot,
                     "clusterIP: None was removed, but the Service stays headless",
-                    again());
+                    recreate());
         } else if (!now.isEmpty() && !old.equals(now)) {
             reject(spot, (old.isEmpty() ? "an allocated IP" : old) + " -> " + now);
         }
@@ -199,10 +199,10 @@ final class ServiceChange {
                 }
             }
         }
-        subject.add(Effect.REJECTED, ADDRESS, spot, what, again());
+        subject.add(Effect.REJECTED, ADDRESS, spot, what, recreate());
     }
 
-    private Remedy again() {
+    private Remedy recreate() {
         return Remedy.steps()
                 .replace(
                         after + " is deleted and created again: its DNS names do not resolve in between, and resolvers may"
@@ -212,7 +212,7 @@ final class ServiceChange {
 
     private void loadBalancerClass(Difference difference) {
         if (type(before).equals("LoadBalancer") && type(after).equals("LoadBalancer")) {
-            subject.add(Effect.REJECTED, LOAD_BALANCER_CLASS, difference, difference.values(), again());
+            subject.add(Effect.REJECTED, LOAD_BALANCER_CLASS, difference, difference.values(), recreate());
         } else {
             subject.inPlace(difference, "");
         }
@@ -220,7 +220,7 @@ final class ServiceChange {
 
     private void healthCheck(Difference difference) {
         if (difference.after() != null && isChecked(before) && isChecked(after)) {
-            subject.add(Effect.REJECTED, HEALTH_CHECK, difference, difference.values(), again());
+            subject.add(Effect.REJECTED, HEALTH_CHECK, difference, difference.values(), recreate());
         } else {
             allocated(difference, "");
         }
@@ -237,7 +237,7 @@ final class ServiceChange {
         boolean primary =
                 !old.isEmpty() && !now.isEmpty() && !Nodes.text(old.get(0)).equals(Nodes.text(now.get(0)));
         if (primary) {
-            subject.add(Effect.REJECTED, FAMILY, difference, difference.values(), again());
+            subject.add(Effect.REJECTED, FAMILY, difference, difference.values(), recreate());
         } else if (old.isEmpty() && now.size() == 1) {
             subject.add(
                     Effect.NOTHING,

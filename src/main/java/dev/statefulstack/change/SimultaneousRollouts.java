@@ -22,16 +22,16 @@ final class SimultaneousRollouts {
                     + " is down at the same time; rolling restarts ignore PodDisruptionBudgets",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_pod_control.go DeleteStatefulPod");
 
-    private final List<SystemRules> systems;
+    private final List<SystemComparison> systems;
     private final Verdicts verdicts;
-    private final Set<String> told = new TreeSet<>();
+    private final Set<String> reported = new TreeSet<>();
 
-    private SimultaneousRollouts(List<SystemRules> systems, Verdicts verdicts) {
+    private SimultaneousRollouts(List<SystemComparison> systems, Verdicts verdicts) {
         this.systems = systems;
         this.verdicts = verdicts;
     }
 
-    static void check(Versions versions, List<StatefulSetPair> rolling, List<SystemRules> systems, Verdicts verdicts) {
+    static void check(Versions versions, List<StatefulSetPair> rolling, List<SystemComparison> systems, Verdicts verdicts) {
         new SimultaneousRollouts(systems, verdicts).check(versions, rolling);
     }
 
@@ -85,7 +85,7 @@ final class SimultaneousRollouts {
             names.add(set.after().name());
             inTurn.add(set.after());
         }
-        if (told.add(sets.get(0).after().namespace() + "/" + names)) {
+        if (reported.add(sets.get(0).after().namespace() + "/" + names)) {
             verdicts.add(
                     Effect.AT_RISK,
                     TOGETHER,
@@ -103,7 +103,7 @@ final class SimultaneousRollouts {
      */
     private Remedy remedy(List<Workload> sets) {
         Remedy remedy = Remedy.steps()
-                .inTurn(sets)
+                .sequential(sets)
                 .fixWith(
                         Applier.Tool.FLUX,
                         "put each StatefulSet in a separate Flux Kustomization with wait: true, and chain them with dependsOn");
@@ -118,7 +118,7 @@ final class SimultaneousRollouts {
     /** How to set the sync waves: with a stack option if there is one. */
     private String waves(List<Workload> sets) {
         Workload set = sets.get(0);
-        for (SystemRules system : systems) {
+        for (SystemComparison system : systems) {
             if (set.document().isGenerated()
                     && system.owns(set)
                     && !system.waves().isEmpty()) {

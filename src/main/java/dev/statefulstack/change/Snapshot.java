@@ -27,7 +27,7 @@ public final class Snapshot {
     /** The name of the snapshot for the argument {@code -}. */
     public static final String STANDARD_INPUT = "standard input";
 
-    private static final int MOST_ASIDES = 10;
+    private static final int MAX_SKIPPED_FILES = 10;
     private static final String KUSTOMIZATION = "kustomization.yaml";
 
     /** The length of an abbreviated commit id that is unambiguous in practice. */
@@ -38,7 +38,7 @@ public final class Snapshot {
     private final boolean revision;
     private final boolean complete;
     private final boolean part;
-    private final List<Aside> asides;
+    private final List<SkippedFile> skippedFiles;
     private final Map<String, String> builds;
 
     /** Null for the snapshot of one of several clusters, which cannot be split further. */
@@ -53,7 +53,7 @@ public final class Snapshot {
             boolean part) {
         this.name = name;
         this.documents = List.copyOf(content.documents());
-        this.asides = content.asides();
+        this.skippedFiles = content.skippedFiles();
         this.builds = content.builds();
         this.files = files;
         this.revision = revision;
@@ -105,7 +105,7 @@ public final class Snapshot {
         VersionFiles read = VersionFiles.read(folder, files, Collections.emptyMap(), missing -> {
             Path other = path.resolve(FileNames.path(missing)).normalize();
             return Files.exists(other.resolve(KUSTOMIZATION))
-                    ? new VersionFiles.Elsewhere(slashes(other), files(other))
+                    ? new VersionFiles.ExternalFolder(slashes(other), files(other))
                     : null;
         });
         Snapshot all = required(new Snapshot(FileNames.text(path), read, false, false));
@@ -120,7 +120,7 @@ public final class Snapshot {
         }
         List<Source> files = new ArrayList<>();
         for (Source source : sources.sources()) {
-            files.add(new Source(source.name().replace('\\', '/'), source.bytes(), source.asked()));
+            files.add(new Source(source.name().replace('\\', '/'), source.bytes(), source.explicit()));
         }
         return files;
     }
@@ -136,7 +136,7 @@ public final class Snapshot {
     public static Snapshot ofRevision(Path repository, String place) {
         Git git = new Git(repository);
         List<Source> files = files(git, place);
-        boolean isFile = files.size() == 1 && files.get(0).asked();
+        boolean isFile = files.size() == 1 && files.get(0).explicit();
         VersionFiles read = VersionFiles.read(place, files, Collections.emptyMap(), missing -> {
             int path = place.indexOf(':') + 1;
             // Without a leading dot, git resolves the path from the repository's root.
@@ -144,7 +144,7 @@ public final class Snapshot {
             String other = place.substring(0, path)
                     + dot
                     + slashes(Path.of(place.substring(path)).resolve(missing).normalize());
-            return git.has(below(other, KUSTOMIZATION)) ? new VersionFiles.Elsewhere(other, files(git, other)) : null;
+            return git.has(below(other, KUSTOMIZATION)) ? new VersionFiles.ExternalFolder(other, files(git, other)) : null;
         });
         Snapshot all = required(new Snapshot(place, read, true, false));
         return isFile ? all.asPart() : all;
@@ -277,7 +277,7 @@ public final class Snapshot {
      */
     public static Snapshot ofStandardInput(InputStream stream) {
         try {
-            return required(ofBytes(STANDARD_INPUT, stream.readNBytes(YamlReader.mostBytes() + 1)))
+            return required(ofBytes(STANDARD_INPUT, stream.readNBytes(YamlReader.maxBytes() + 1)))
                     .asPart();
         } catch (IOException e) {
             throw new UnusableInputException(STANDARD_INPUT + ": cannot be read: " + e.getMessage());
@@ -306,7 +306,7 @@ public final class Snapshot {
     private static Snapshot required(Snapshot snapshot) {
         if (snapshot.documents.isEmpty()) {
             StringBuilder others = new StringBuilder();
-            for (Aside aside : snapshot.asides.subList(0, Math.min(MOST_ASIDES, snapshot.asides.size()))) {
+            for (SkippedFile aside : snapshot.skippedFiles.subList(0, Math.min(MAX_SKIPPED_FILES, snapshot.skippedFiles.size()))) {
                 others.append("\n  ").append(aside.position()).append(": ").append(aside.what());
             }
             throw new UnusableInputException(snapshot.name + ": no manifests found" + others);
@@ -382,7 +382,7 @@ public final class Snapshot {
 
     /** Marks the snapshot as a single file, next to which there may be others. */
     private Snapshot asPart() {
-        return new Snapshot(name, new VersionFiles.Content(documents, asides, builds), files, revision, complete, true);
+        return new Snapshot(name, new VersionFiles.Content(documents, skippedFiles, builds), files, revision, complete, true);
     }
 
     /** Whether it is a single file, beside which there may be others. */
@@ -400,8 +400,8 @@ public final class Snapshot {
     }
 
     /** What is not compared. */
-    List<Aside> asides() {
-        return asides;
+    List<SkippedFile> skippedFiles() {
+        return skippedFiles;
     }
 
     /** The folder that Kustomize builds, by the name of each file that the build transforms. */

@@ -76,7 +76,7 @@ final class StackServices {
         return statefulSets(member).stream()
                 .flatMap(server -> services(server).stream())
                 .anyMatch(service ->
-                        Nodes.holds(client.template(), service.name() + "." + service.namespace() + ".svc"));
+                        Nodes.contains(client.template(), service.name() + "." + service.namespace() + ".svc"));
     }
 
     /** Takes the cluster domain from the first full name among the stack's objects. */

@@ -85,7 +85,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
             ofHelm();
         }
         for (Difference difference : subject.below("spec")) {
-            switch (difference.behind(1)) {
+            switch (difference.segment(1)) {
                 case "revisionHistoryLimit" -> history(difference);
                 case "updateStrategy" -> strategy(difference);
                 case "persistentVolumeClaimRetentionPolicy" -> retention(difference);
@@ -109,7 +109,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
         }
         if (Nodes.find(after.document().root(), "spec", "replicas") == null
                 && Nodes.find(before.document().root(), "spec", "replicas") != null) {
-            fallsBack();
+            replicasRemoved();
         }
     }
 
@@ -125,12 +125,12 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     "Helm created the StatefulSet, and these fields would stay: "
                             + String.join(", ", left.subList(0, Math.min(SHOWN, left.size())))
                             + (left.size() > SHOWN ? " and " + (left.size() - SHOWN) + " more" : ""),
-                    forget(new Recreation(before, after, subject).remedy()));
+                    removeHelmRecords(new Recreation(before, after, subject).remedy()));
         }
     }
 
     /** Helm stores its release records in Secrets, and {@code helm uninstall} deletes all objects of a release. */
-    private Remedy forget(Remedy remedy) {
+    private Remedy removeHelmRecords(Remedy remedy) {
         String release = Nodes.text(before.document().root(), "metadata", "labels", Labels.INSTANCE);
         return release.isEmpty() || !new StatefulSetPair(subject.pair(), before, after).leavesHelm()
                 ? remedy
@@ -151,7 +151,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
     }
 
     /** Whether the old StatefulSet is deleted first, so that none of its fields remain. */
-    boolean isMadeAnew() {
+    boolean isRecreated() {
         return !immutableFields().isEmpty() || !fieldsLeft().isEmpty();
     }
 
@@ -161,7 +161,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
         if (rejected.isEmpty()) {
             return false;
         }
-        Remedy remedy = forget(new Recreation(before, after, subject).remedy());
+        Remedy remedy = removeHelmRecords(new Recreation(before, after, subject).remedy());
         for (Difference difference : rejected) {
             subject.add(Effect.REJECTED, IMMUTABLE, difference, difference.values(), remedy);
         }
@@ -296,7 +296,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
 
     private void retention(Difference difference) {
         String value = difference.after() == null ? "" : Values.show(difference.after());
-        boolean scaled = difference.behind(2).equals("whenScaled");
+        boolean scaled = difference.segment(2).equals("whenScaled");
         if (value.equals("Delete")) {
             subject.add(
                     Effect.AT_RISK,
@@ -322,7 +322,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                         + "member at a time; change every list that names members too");
     }
 
-    private void fallsBack() {
+    private void replicasRemoved() {
         subject.add(
                 Effect.AT_RISK,
                 FALLS_BACK,

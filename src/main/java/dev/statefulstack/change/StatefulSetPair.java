@@ -51,7 +51,7 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
     boolean isTakenOverAfterStop() {
         return isTakenOver()
                 && after.selector().keySet().stream()
-                        .anyMatch(key -> key.startsWith(Labels.OWN)
+                        .anyMatch(key -> key.startsWith(Labels.PREFIX)
                                 && !before.podLabels().containsKey(key));
     }
 

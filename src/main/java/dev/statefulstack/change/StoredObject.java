@@ -8,7 +8,7 @@ import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.Position;
 import dev.statefulstack.tree.ScalarNode;
 import dev.statefulstack.yaml.YamlReader;
-import dev.statefulstack.yaml.YamlText;
+import dev.statefulstack.yaml.ParsedFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ record StoredObject(Document document, MapNode applied) {
 
     static StoredObject of(Document document) {
         MapNode root = document.root();
-        YamlText last = YamlReader.read(
+        ParsedFile last = YamlReader.read(
                 LAST_APPLIED,
                 Nodes.text(root, "metadata", "annotations", LAST_APPLIED).getBytes(StandardCharsets.UTF_8));
         if (last.problems().isEmpty() && !last.documents().isEmpty()) {
@@ -44,7 +44,7 @@ record StoredObject(Document document, MapNode applied) {
     }
 
     /** Whether {@code kubectl apply} finds what it applied last, and so removes fields that a new manifest leaves out. */
-    static boolean hasRecord(Document document) {
+    static boolean hasLastApplied(Document document) {
         return Nodes.find(document.root(), "metadata", "annotations", LAST_APPLIED) != null;
     }
 
@@ -157,7 +157,7 @@ record StoredObject(Document document, MapNode applied) {
 
     /** @param field {@code k:{"name":"db"}} or {@code v:"a value"} */
     private static boolean isItem(Node item, String field) {
-        YamlText key = YamlReader.read(
+        ParsedFile key = YamlReader.read(
                 field, ("item: " + field.substring(Math.min(2, field.length()))).getBytes(StandardCharsets.UTF_8));
         Node wanted =
                 key.documents().isEmpty() ? null : key.documents().get(0).root().get("item");

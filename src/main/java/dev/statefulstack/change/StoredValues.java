@@ -46,7 +46,7 @@ final class StoredValues {
     StoredValues(Documents documents) {
         for (Document document : documents.all()) {
             boolean isConfigMap = document.kind().equals(ValueSource.CONFIG_MAP);
-            String name = isConfigMap ? document.name() : Secrets.givenBy(document);
+            String name = isConfigMap ? document.name() : Secrets.providedBy(document);
             if (!name.isEmpty()) {
                 providers.putIfAbsent(
                         id(document.namespace(), isConfigMap ? ValueSource.CONFIG_MAP : ValueSource.SECRET, name),

@@ -16,7 +16,7 @@ import java.util.Set;
 /** The text report of {@code plan}: the overview, the steps, the details by object, and a last line with the totals. */
 final class TextReport {
     /** Repositories may have hundreds of other files. */
-    private static final int MOST_ASIDES = 10;
+    private static final int MAX_SKIPPED_FILES = 10;
 
     private final Set<Rule> explained = new HashSet<>();
 
@@ -34,7 +34,7 @@ final class TextReport {
         if (!change.verdicts().isEmpty()) {
             sections.add("Details:\n" + objects(change));
         }
-        sections.add(asides(change));
+        sections.add(skippedFiles(change));
         sections.add(change.summary() + "\n");
         sections.removeIf(String::isEmpty);
         return Printable.text(String.join("\n", sections));
@@ -43,15 +43,15 @@ final class TextReport {
     private static String overview(Change change) {
         List<String> lines = new ArrayList<>();
         List<Verdict> risks = change.of(Effect.FAILING);
-        for (Verdict risk : risks.subList(0, Math.min(Overview.MOST, risks.size()))) {
+        for (Verdict risk : risks.subList(0, Math.min(Overview.MAX_ITEMS, risks.size()))) {
             String effect = risk.effect().toString();
             String path = risk.spot().path();
             lines.add(Character.toUpperCase(effect.charAt(0)) + effect.substring(1) + ": "
                     + risk.spot().object().document() + (path.isEmpty() ? "" : ", " + path) + ": "
                     + risk.what().lines().findFirst().orElse("") + " [" + risk.id() + "]");
         }
-        if (risks.size() > Overview.MOST) {
-            lines.add("... and " + (risks.size() - Overview.MOST) + " more in the details");
+        if (risks.size() > Overview.MAX_ITEMS) {
+            lines.add("... and " + (risks.size() - Overview.MAX_ITEMS) + " more in the details");
         }
         Overview overview = new Overview(change);
         lines.addAll(overview.impact());
@@ -61,16 +61,16 @@ final class TextReport {
     }
 
     /** The files that were not compared, those that changed first. */
-    static String asides(Change change) {
+    static String skippedFiles(Change change) {
         StringBuilder out = new StringBuilder();
-        List<Aside.Told> asides = new ArrayList<>(change.asides());
-        asides.sort(Comparator.comparing(aside -> !aside.isOpen()));
-        for (Aside.Told told : asides.subList(0, Math.min(MOST_ASIDES, asides.size()))) {
-            Aside aside = told.aside();
-            out.append("  ").append(Printable.line(place(aside.position()))).append(told.isOpen() ? " (changed)" : "");
+        List<SkippedFile.Compared> asides = new ArrayList<>(change.skippedFiles());
+        asides.sort(Comparator.comparing(aside -> !aside.affectsCluster()));
+        for (SkippedFile.Compared told : asides.subList(0, Math.min(MAX_SKIPPED_FILES, asides.size()))) {
+            SkippedFile aside = told.skipped();
+            out.append("  ").append(Printable.line(place(aside.position()))).append(told.affectsCluster() ? " (changed)" : "");
             out.append(": ").append(Printable.line(aside.what())).append('\n');
         }
-        int more = asides.size() - MOST_ASIDES;
+        int more = asides.size() - MAX_SKIPPED_FILES;
         out.append(more > 0 ? "  and " + more + " more\n" : "");
         return out.length() == 0 ? "" : "Not compared:\n" + out;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Warnings for a system that stores data and has no {@link SystemRules}. Kubernetes applies these changes without checks, and
+ * Warnings for a system that stores data and has no {@link SystemComparison}. Kubernetes applies these changes without checks, and
  * only the system's documentation says whether its data survives them.
  */
 final class UnknownSystem {

@@ -23,7 +23,7 @@ final class Values {
     private static final int LONGEST = 100;
 
     /** Cyrillic and Greek homoglyphs, followed by the Latin letters that they resemble. */
-    private static final String TWINS =
+    private static final String HOMOGLYPHS =
             "\u0430\u0435\u043E\u0440\u0441\u0443\u0445\u0456\u0410\u0412\u0415\u041A\u041C\u041D\u041E\u0420\u0421\u0422\u0425\u03BF\u0391\u0392\u0395\u039F";
 
     private static final String LETTERS = "aeopcyxiABEKMHOPCTXoABEO";
@@ -115,17 +115,17 @@ final class Values {
     private static String both(Node before, Node after) {
         String old = full(before);
         String now = full(after);
-        if (alike(old).equals(alike(now))) {
+        if (visibleText(old).equals(visibleText(now))) {
             return both(exact(before), exact(after));
         }
         return both(old, now);
     }
 
     /** The string as it appears: without whitespace and invisible characters, and with homoglyphs replaced. */
-    private static String alike(String text) {
+    private static String visibleText(String text) {
         StringBuilder seen = new StringBuilder();
         for (char c : Normalizer.normalize(text, Normalizer.Form.NFKC).toCharArray()) {
-            int same = TWINS.indexOf(c);
+            int same = HOMOGLYPHS.indexOf(c);
             boolean isSeen = Character.getType(c) != Character.FORMAT
                     && !Character.isISOControl(c)
                     && !Character.isWhitespace(c)

@@ -47,12 +47,12 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
     }
 
     /** The verdict for a predicted rejection that the server-side dry run did not confirm. */
-    Verdict taken() {
+    Verdict accepted() {
         return new Verdict(Effect.IN_PLACE, rule, spot, what + "; the API server accepts it", Remedy.steps(), 0);
     }
 
     /** Whether the change must not be applied as it is: the API server rejects it, or it loses data or the quorum. */
-    boolean stops() {
+    boolean blocksApply() {
         return Effect.FAILING.contains(effect)
                 && (effect == Effect.REJECTED || severity() == Severity.ERROR)
                 && !remedy.hasSteps()

@@ -12,7 +12,7 @@ import dev.statefulstack.yaml.Source;
 import dev.statefulstack.yaml.YamlDocument;
 import dev.statefulstack.yaml.YamlProblem;
 import dev.statefulstack.yaml.YamlReader;
-import dev.statefulstack.yaml.YamlText;
+import dev.statefulstack.yaml.ParsedFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The contents of one version's files: manifests, and everything that is skipped. */
 final class VersionFiles {
-    private static final int MOST_PROBLEMS = 10;
+    private static final int MAX_PROBLEMS = 10;
 
     private static final String TEMPLATE =
             "a Helm template; to see its effect, compare the output for both versions: helm template NAME CHART";
@@ -36,7 +36,7 @@ final class VersionFiles {
             String file,
             MapNode root,
             @Nullable Document document,
-            @Nullable Aside aside) {}
+            @Nullable SkippedFile skipped) {}
 
     private static final MapNode NOTHING = new MapNode(List.of());
 
@@ -73,7 +73,7 @@ final class VersionFiles {
     }
 
     /** A folder outside that of the version, with its files. */
-    record Elsewhere(String folder, List<Source> sources) {}
+    record ExternalFolder(String folder, List<Source> sources) {}
 
     /**
      * Reads files, and the bases in other folders that their kustomizations refer to.
@@ -84,21 +84,21 @@ final class VersionFiles {
             String folder,
             List<Source> sources,
             Map<String, Object> origins,
-            Function<String, @Nullable Elsewhere> others) {
+            Function<String, @Nullable ExternalFolder> others) {
         VersionFiles files = new VersionFiles(folder);
-        Map<Source, YamlText> texts = new LinkedHashMap<>();
+        Map<Source, ParsedFile> texts = new LinkedHashMap<>();
         Set<String> asked = new HashSet<>();
         List<Source> more = new ArrayList<>(sources);
         while (!more.isEmpty()) {
             for (Source source : more) {
-                YamlText text = YamlReader.read(source.name(), source.bytes());
+                ParsedFile text = YamlReader.read(source.name(), source.bytes());
                 texts.put(source, text);
-                text.documents().forEach(document -> files.roots.put(files.below(source.name()), document.root()));
+                text.documents().forEach(document -> files.roots.put(files.relativePath(source.name()), document.root()));
             }
             more.clear();
             files.kustomizations = new Kustomizations(files.roots);
             for (String missing : files.kustomizations.missing()) {
-                Elsewhere other = asked.add(missing) ? others.apply(missing) : null;
+                ExternalFolder other = asked.add(missing) ? others.apply(missing) : null;
                 if (other != null) {
                     for (Source source : other.sources()) {
                         String below = source.name().substring(other.folder().length());
@@ -113,22 +113,22 @@ final class VersionFiles {
         return files;
     }
 
-    private void read(Source source, YamlText text, Object origin) {
+    private void read(Source source, ParsedFile text, Object origin) {
         for (YamlProblem problem : text.problems()) {
             boolean isTemplate = problem.kind() == YamlProblem.Kind.TEMPLATE;
             // Kubernetes uses the last of two duplicate keys, and so does the reader.
             if (problem.isRead()) {
                 continue;
             }
-            if (!source.asked()
+            if (!source.explicit()
                     && (isTemplate || problem.kind() == YamlProblem.Kind.NO_MAP || !source.isMeantAsManifest())) {
-                aside(source, problem.position(), isTemplate ? TEMPLATE : "", isTemplate);
+                skip(source, problem.position(), isTemplate ? TEMPLATE : "", isTemplate);
             } else {
                 problems.add(problem.toString());
             }
         }
-        if (kustomizations.isPatch(below(source.name()))) {
-            aside(source, new Position(source.name(), 1, 1), "a Kustomize patch", true);
+        if (kustomizations.isPatch(relativePath(source.name()))) {
+            skip(source, new Position(source.name(), 1, 1), "a Kustomize patch", true);
             return;
         }
         for (YamlDocument document : text.documents()) {
@@ -145,36 +145,36 @@ final class VersionFiles {
             for (MapNode item : Nodes.maps(root, "items")) {
                 add(item, source, origin);
             }
-        } else if (Kustomizations.isOne(source.name()) || (kind.equals("Kustomization") && !isNamed)) {
+        } else if (Kustomizations.isKustomization(source.name()) || (kind.equals("Kustomization") && !isNamed)) {
             kustomization(root, source);
         } else if (kind.isEmpty() || version.isEmpty()) {
-            if (source.asked() || root.get("metadata") != null) {
+            if (source.explicit() || root.get("metadata") != null) {
                 problems.add(root.position() + ": this is not a manifest: it lacks apiVersion or kind");
             } else {
-                aside(source, root.position(), "", false);
+                skip(source, root.position(), "", false);
             }
         } else if (isNamed) {
             add(new Document(root, origin));
         } else if (!Nodes.text(root, "metadata", "generateName").isEmpty()) {
-            aside(
+            skip(
                     source,
                     root.position(),
                     "a " + kind + " with generateName, which creates a new object each time",
                     false);
-        } else if (!source.asked() && root.get("metadata") == null && !Inventory.isBuiltIn(version)) {
-            aside(source, root.position(), "", false);
+        } else if (!source.explicit() && root.get("metadata") == null && !Inventory.isBuiltIn(version)) {
+            skip(source, root.position(), "", false);
         } else {
             problems.add(root.position() + ": a " + kind + " without metadata.name; set a name");
         }
     }
 
     private void add(Document document) {
-        entries.add(new Entry(below(document.root().position().file()), document.root(), document, null));
+        entries.add(new Entry(relativePath(document.root().position().file()), document.root(), document, null));
     }
 
     /** A kustomization that only lists files changes nothing, so it is not reported. */
     private void kustomization(MapNode root, Source source) {
-        String file = below(source.name());
+        String file = relativePath(source.name());
         String outside = kustomizations.outside(file);
         String place = source.name().substring(0, Math.max(0, source.name().lastIndexOf('/')));
         String build = "to see its effect, compare the output for both versions: kubectl kustomize "
@@ -184,29 +184,29 @@ final class VersionFiles {
             boolean isHidden = outside.indexOf(':') < 0;
             String what = "it refers to " + outside + ", which is outside of " + path("")
                     + (isHidden ? "; specify a folder that contains both" : "; " + build);
-            add(new Aside(file, root.position(), what, text(source), isHidden));
+            add(new SkippedFile(file, root.position(), what, text(source), isHidden));
         } else if (!changes.isEmpty()) {
             String what = String.join(", ", changes);
-            aside(source, root.position(), "Kustomize transforms the manifests with " + what + "; " + build, true);
+            skip(source, root.position(), "Kustomize transforms the manifests with " + what + "; " + build, true);
         }
     }
 
     /** @param what empty for a file that is not a manifest */
-    private void aside(Source source, Position position, String what, boolean isPart) {
+    private void skip(Source source, Position position, String what, boolean isPart) {
         String description = what.isEmpty() ? "not a manifest" : what;
-        add(new Aside(below(source.name()), position, description, isPart ? text(source) : "", false));
+        add(new SkippedFile(relativePath(source.name()), position, description, isPart ? text(source) : "", false));
     }
 
     private static String text(Source source) {
         return FileText.of(source.bytes()).text() + "\n";
     }
 
-    private void add(Aside aside) {
+    private void add(SkippedFile aside) {
         entries.add(new Entry(aside.file(), NOTHING, null, aside));
     }
 
     /** The path of a file below the folder of the version. */
-    private String below(String file) {
+    private String relativePath(String file) {
         String other = elsewhere.get(file);
         if (other != null) {
             return other;
@@ -226,17 +226,17 @@ final class VersionFiles {
 
     private void refuseProblems() {
         for (Part cluster : parts(List.of(this))) {
-            twice(cluster.versions().get(0).documents(), problems);
+            checkDuplicates(cluster.versions().get(0).documents(), problems);
         }
         if (!problems.isEmpty()) {
-            int more = problems.size() - MOST_PROBLEMS;
+            int more = problems.size() - MAX_PROBLEMS;
             throw new UnusableInputException(String.join(
-                            "\n", problems.subList(0, Math.min(MOST_PROBLEMS, problems.size())))
+                            "\n", problems.subList(0, Math.min(MAX_PROBLEMS, problems.size())))
                     + (more > 0 ? "\n... and " + more + " more" : ""));
         }
     }
 
-    private static void twice(List<Document> documents, List<String> problems) {
+    private static void checkDuplicates(List<Document> documents, List<String> problems) {
         Map<String, Document> seen = new HashMap<>();
         for (Document document : documents) {
             Document first = seen.putIfAbsent(Matching.key(document), document);
@@ -259,7 +259,7 @@ final class VersionFiles {
      *
      * @param builds the folder that Kustomize builds, by the name of each file that the build transforms
      */
-    record Content(List<Document> documents, List<Aside> asides, Map<String, String> builds) {}
+    record Content(List<Document> documents, List<SkippedFile> skippedFiles, Map<String, String> builds) {}
 
     /** Splits the versions of a repository by Kubernetes cluster. */
     static List<Part> parts(List<VersionFiles> versions) {
@@ -283,12 +283,12 @@ final class VersionFiles {
 
     private Content content(List<Entry> entries, List<String> cluster) {
         Map<String, String> builds = new HashMap<>();
-        Set<Aside> asides = new LinkedHashSet<>();
+        Set<SkippedFile> asides = new LinkedHashSet<>();
         List<Document> documents = new ArrayList<>();
         Map<String, Entry> namespaces = new HashMap<>();
         for (Entry entry : entries) {
-            if (entry.aside() != null) {
-                asides.add(entry.aside());
+            if (entry.skipped() != null) {
+                asides.add(entry.skipped());
             }
             if (entry.document() != null && !isKnown(entry, entry.document(), namespaces)) {
                 documents.add(entry.document());

@@ -55,14 +55,14 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
         boolean job = subject.pair().kind().equals("Job");
         boolean template = false;
         for (Difference difference : subject.below("spec")) {
-            String field = difference.behind(1);
+            String field = difference.segment(1);
             if (job && JOB_FIELDS.contains(field) && !mayChange(difference)) {
                 subject.add(
                         Effect.REJECTED,
                         JOB,
                         difference,
                         difference.values(),
-                        RequiredSecrets.check(subject.pair(), rotations).again(after));
+                        RequiredSecrets.check(subject.pair(), rotations).recreate(after));
             } else if (field.equals("selector") && !subject.pair().kind().equals("CronJob")) {
                 subject.add(Effect.REJECTED, SELECTOR, difference, difference.values(), selector());
             } else if (field.equals("jobTemplate")) {
@@ -85,17 +85,17 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
 
     /** Whether the difference is one of the exceptions to a Job's immutability. */
     private boolean mayChange(Difference difference) {
-        if (difference.behind(1).equals("completions")) {
+        if (difference.segment(1).equals("completions")) {
             String completions = Nodes.text(after.root(), "spec", "completions");
             return Nodes.text(after.root(), "spec", "completionMode").equals("Indexed")
                     && completions.equals(Nodes.text(after.root(), "spec", "parallelism"));
         }
         String path = difference.path(2);
         return Nodes.text(before.root(), "spec", "suspend").equals("true")
-                && difference.behind(1).equals("template")
+                && difference.segment(1).equals("template")
                 && (SCHEDULING.stream().anyMatch(path::startsWith)
                         || (difference.startsWith("spec", "template", "spec", "containers")
-                                && difference.behind(5).equals("resources")
+                                && difference.segment(5).equals("resources")
                                 && subject.kubernetes().isAtLeast(JOB_RESOURCES)));
     }
 
@@ -103,7 +103,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
     private Remedy selector() {
         Map<String, String> old = Nodes.strings(before.root(), "spec", "selector", "matchLabels");
         if (old.isEmpty() || Workload.selects(old, new Workload(after).podLabels())) {
-            return Remedy.steps().again(after);
+            return Remedy.steps().recreate(after);
         }
         StringJoiner labels = new StringJoiner(",");
         old.forEach((key, value) -> labels.add(key + "=" + value));

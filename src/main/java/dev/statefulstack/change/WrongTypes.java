@@ -3,7 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
-import dev.statefulstack.manifest.FieldTypes.Misfit;
+import dev.statefulstack.manifest.FieldTypes.Mismatch;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
@@ -32,21 +32,21 @@ final class WrongTypes {
     private final IdentityHashMap<Document, Document> inPlaceOf = new IdentityHashMap<>();
 
     /** New objects that will not be created, although others may refer to them. */
-    private final Set<Document> refused = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Document> rejected = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Variables that a tool substitutes before the manifests are applied. */
-    private final List<Aside> variables = new ArrayList<>();
+    private final List<SkippedFile> variables = new ArrayList<>();
 
     /** Objects that can be applied for the first time. */
-    private final Set<Document> mended = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Document> corrected = Collections.newSetFromMap(new IdentityHashMap<>());
 
     WrongTypes(List<Document> before, List<Document> after, KubernetesVersion version) {
         for (Pair pair : Matching.of(before, after)) {
             // An object that comes from the API server was accepted by it.
-            List<Misfit> inOld = pair.before() == null || StoredObject.isStored(pair.before())
+            List<Mismatch> inOld = pair.before() == null || StoredObject.isStored(pair.before())
                     ? List.of()
-                    : FieldTypes.refused(pair.before());
-            List<Misfit> inNew = pair.after() == null ? List.of() : FieldTypes.refused(pair.after());
+                    : FieldTypes.rejected(pair.before());
+            List<Mismatch> inNew = pair.after() == null ? List.of() : FieldTypes.rejected(pair.after());
             if (!inOld.isEmpty() || !inNew.isEmpty()) {
                 check(pair, inOld, inNew, version);
             }
@@ -61,23 +61,23 @@ final class WrongTypes {
                 .toList();
     }
 
-    private void check(Pair pair, List<Misfit> inOld, List<Misfit> inNew, KubernetesVersion version) {
+    private void check(Pair pair, List<Mismatch> inOld, List<Mismatch> inNew, KubernetesVersion version) {
         Document old = pair.before();
         Document now = pair.after();
-        Document was = old == null ? null : FieldTypes.asMeant(old, inOld);
-        Document is = now == null ? null : FieldTypes.asMeant(now, inNew);
-        List<Misfit> wrong = new ArrayList<>(inNew);
+        Document was = old == null ? null : FieldTypes.withIntendedTypes(old, inOld);
+        Document is = now == null ? null : FieldTypes.withIntendedTypes(now, inNew);
+        List<Mismatch> wrong = new ArrayList<>(inNew);
         // A variable that has worked so far is substituted before the API server sees it.
         wrong.removeIf(misfit -> misfit.isVariable() && (old == null || isIn(inOld, misfit)));
-        for (Misfit misfit : inNew) {
+        for (Mismatch misfit : inNew) {
             if (!wrong.contains(misfit)) {
                 boolean isOne = misfit.path().equals("spec.replicas") && misfit.meant() == null;
                 String what = misfit.field() + ": " + (isOne ? "one pod is assumed, since " : "") + misfit.fix();
-                variables.add(new Aside("", misfit.value().position(), what, "", false));
+                variables.add(new SkippedFile("", misfit.value().position(), what, "", false));
             }
         }
         if (now != null && is != null && !wrong.isEmpty() && !isSame(old, now)) {
-            for (Misfit misfit : wrong) {
+            for (Mismatch misfit : wrong) {
                 String fix = misfit.field() + ": " + misfit.fix();
                 Spot spot = new Spot(
                         pair,
@@ -90,12 +90,12 @@ final class WrongTypes {
                 Invalid.check(new Pair(was, is), version, own);
             }
             if (was == null) {
-                refused.add(is);
+                rejected.add(is);
             } else {
                 is = was;
             }
         } else if (old != null && now != null && inNew.isEmpty()) {
-            Misfit first = inOld.get(0);
+            Mismatch first = inOld.get(0);
             own.add(
                     Effect.NOTHING,
                     OLD,
@@ -108,7 +108,7 @@ final class WrongTypes {
                     first.isVariable()
                             ? first.fix()
                             : "compare the new version with the cluster: plan --live FOLDER");
-            mended.add(now);
+            corrected.add(now);
             was = isClear(inOld) ? was : now;
         }
         if (old != null && was != null) {
@@ -119,7 +119,7 @@ final class WrongTypes {
         }
     }
 
-    private static boolean isIn(List<Misfit> misfits, Misfit one) {
+    private static boolean isIn(List<Mismatch> misfits, Mismatch one) {
         return misfits.stream()
                 .anyMatch(other -> other.path().equals(one.path())
                         && other.name().equals(one.name())
@@ -131,15 +131,15 @@ final class WrongTypes {
     }
 
     /** Whether the intended value of each field is known. */
-    private static boolean isClear(List<Misfit> misfits) {
+    private static boolean isClear(List<Mismatch> misfits) {
         return misfits.stream().allMatch(misfit -> misfit.meant() != null);
     }
 
-    private static String what(Misfit misfit) {
+    private static String what(Mismatch misfit) {
         return misfit.field() + ": " + misfit.what();
     }
 
-    List<Aside> variables() {
+    List<SkippedFile> variables() {
         return variables;
     }
 
@@ -154,15 +154,15 @@ final class WrongTypes {
     }
 
     /** Whether the object can be applied now, and could not before. */
-    boolean isMended(Document document) {
-        return mended.contains(document);
+    boolean isCorrected(Document document) {
+        return corrected.contains(document);
     }
 
     /** Adds the verdicts about types, and drops other verdicts about new objects that will not be created. */
     List<Verdict> over(List<Verdict> verdicts) {
         List<Verdict> all = new ArrayList<>(own.all());
         for (Verdict verdict : verdicts) {
-            if (!refused.contains(verdict.spot().object().document())) {
+            if (!rejected.contains(verdict.spot().object().document())) {
                 all.add(verdict);
             }
         }

@@ -21,7 +21,7 @@ public final class Printable {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             boolean harmless = lines && (c == '\n' || (c == '\r' && text.startsWith("\n", i + 1)));
-            if (!harmless && steers(c)) {
+            if (!harmless && isUnsafe(c)) {
                 out = out == null ? new StringBuilder(text.substring(0, i)) : out;
                 out.append(c == '\t' ? " " : String.format(Locale.ROOT, "\\u%04X", (int) c));
             } else if (out != null) {
@@ -32,7 +32,7 @@ public final class Printable {
     }
 
     /** Source: Unicode 15, bidirectional formatting characters. */
-    private static boolean steers(char c) {
+    private static boolean isUnsafe(char c) {
         return c < ' '
                 || (c >= 0x7F && c < 0xA0)
                 || c == 0x61C

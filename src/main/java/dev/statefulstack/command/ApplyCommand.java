@@ -97,7 +97,7 @@ final class ApplyCommand implements Callable<Integer> {
             Options options =
                     new Options(timeout(), deleteData, endRollback, done, acceptedRisks, repair, ignoreGitOps);
             // Only while the user's code runs: afterwards, Ctrl-C is not a script that calls System.exit.
-            Snapshot manifests = UserCode.run(commands.err, ProjectCommand.ENDED, () -> manifests(commands));
+            Snapshot manifests = UserCode.run(commands.err, ProjectCommand.JVM_EXITED, () -> manifests(commands));
             Cluster cluster = input.cluster(commands.err);
             new Apply(cluster, Systems.changes(), options, new Terminal(commands, cluster.context(), yes), commands.out)
                     .run(manifests);

@@ -78,7 +78,7 @@ public final class Commands {
         line.setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Layout.class, Commands::layout)
                 .registerConverter(Path.class, Commands::path)
-                .setParameterExceptionHandler(main::refuse)
+                .setParameterExceptionHandler(main::reportUsageError)
                 .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8));
         int exitCode;
@@ -145,7 +145,7 @@ public final class Commands {
     }
 
     /** Prints the error and the synopsis. The full help would hide the error. */
-    private int refuse(ParameterException wrong, String[] arguments) {
+    private int reportUsageError(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         if (failure != err) {
             // Only Maven separates failures, and its user typed no command line.

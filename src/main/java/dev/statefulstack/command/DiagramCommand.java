@@ -22,9 +22,9 @@ import picocli.CommandLine.ParentCommand;
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class DiagramCommand implements Callable<Integer> {
     /** Mermaid's default limits. Source: mermaid.js.org config.schema.json, maxEdges and maxTextSize. */
-    private static final int MOST_ARROWS = 500;
+    private static final int MAX_EDGES = 500;
 
-    private static final int LONGEST = 50_000;
+    private static final int MAX_TEXT_SIZE = 50_000;
 
     @ParentCommand
     private Commands main;
@@ -35,7 +35,7 @@ final class DiagramCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         LintResult result = paths.lint(Lint::of).run();
-        List<String> failures = PathArguments.tellFailures(result, main.err);
+        List<String> failures = PathArguments.reportFailures(result, main.err);
         if (result.manifests() > 0) {
             String diagram = result.diagram();
             main.out.print(Printable.text(diagram));
@@ -48,10 +48,10 @@ final class DiagramCommand implements Callable<Integer> {
 
     private static String tooLarge(String diagram, List<String> clusters) {
         long arrows = diagram.lines().filter(line -> line.contains(" -->")).count();
-        if (arrows <= MOST_ARROWS && diagram.length() <= LONGEST) {
+        if (arrows <= MAX_EDGES && diagram.length() <= MAX_TEXT_SIZE) {
             return "";
         }
-        return "note: Mermaid draws up to " + MOST_ARROWS + " arrows and " + LONGEST + " characters, but this diagram has "
+        return "note: Mermaid draws up to " + MAX_EDGES + " arrows and " + MAX_TEXT_SIZE + " characters, but this diagram has "
                 + arrows + " and " + diagram.length() + "; pass a smaller directory"
                 + (clusters.isEmpty() ? "" : ", such as " + clusters.get(0)) + "\n";
     }

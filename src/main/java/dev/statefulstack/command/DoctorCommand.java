@@ -56,8 +56,8 @@ final class DoctorCommand implements Callable<Integer> {
     private static final String NOT_READ =
             "not checked: logs, " + SERVERS + "; run doctor --ask-servers on the cluster";
 
-    private static final int SECONDS_TO_GET = 120;
-    private static final int CALLS_AT_ONCE = 8;
+    private static final int GET_TIMEOUT_SECONDS = 120;
+    private static final int MAX_PARALLEL_CALLS = 8;
 
     @ParentCommand
     private @Nullable Commands main;
@@ -107,8 +107,8 @@ final class DoctorCommand implements Callable<Integer> {
             List<String> problems = new ArrayList<>();
             List<Document> objects = new ArrayList<>();
             Doctor doctor = file == null ? ofCluster(cluster, objects, problems) : ofFile(file, problems);
-            if (!doctor.hasSets()) {
-                return refuse(problems.isEmpty() ? none() : String.join("\n", problems));
+            if (!doctor.hasStatefulSets()) {
+                return refuse(problems.isEmpty() ? noStatefulSetMessage() : String.join("\n", problems));
             }
             List<Question.Answer> answers =
                     asksServers ? inParallel(doctor.questions(), question -> answer(cluster, question)) : List.of();
@@ -133,7 +133,7 @@ final class DoctorCommand implements Callable<Integer> {
         return 2;
     }
 
-    private String none() {
+    private String noStatefulSetMessage() {
         return file != null
                 ? file + ": the file contains no StatefulSet"
                 : "there is no StatefulSet in "
@@ -154,7 +154,7 @@ final class DoctorCommand implements Callable<Integer> {
         }
         unseen.add(Doctor.DNS);
         Doctor doctor = new Doctor(objects, unseen, Systems.diagnostics());
-        if (!doctor.knowsState()) {
+        if (!doctor.hasStatus()) {
             throw new UnusableInputException(file + " contains manifests, not the live state of a cluster\n  fix: kubectl get "
                     + KINDS + " -o yaml > state.yaml");
         }
@@ -168,7 +168,7 @@ final class DoctorCommand implements Callable<Integer> {
             get.addAll(List.of("-n", namespace));
         }
         String readAt = Instant.now().toString();
-        Program.Answer found = cluster.run(SECONDS_TO_GET, get);
+        Program.Answer found = cluster.run(GET_TIMEOUT_SECONDS, get);
         if (found.exitCode() != 0 && found.text().isBlank()) {
             throw new UnusableInputException("kubectl cannot read the cluster: " + found.err()
                     + "\n  fix: correct that error, or pass a file with saved output of kubectl get (see --help)");
@@ -183,7 +183,7 @@ final class DoctorCommand implements Callable<Integer> {
         objects.addAll(Snapshot.ofText("kubectl", found.text()).documents());
         // If the user may not list the DNS pods, the report mentions it.
         String dns = cluster.run(
-                        SECONDS_TO_GET,
+                        GET_TIMEOUT_SECONDS,
                         List.of("get", "pods", "-n", Doctor.DNS_NAMESPACE, "-l", Doctor.DNS_LABEL, "-o", "yaml"))
                 .text();
         objects.addAll(Snapshot.ofText("kubectl", dns).documents());
@@ -211,7 +211,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     private ReadLog read(Cluster cluster, Log log) {
         try {
-            Program.Answer result = cluster.run(timeout, log.words());
+            Program.Answer result = cluster.run(timeout, log.arguments());
             return new ReadLog(new Log.Text(log, result.text()), result.exitCode() == 0 ? "" : result.err());
         } catch (UnusableInputException e) {
             return new ReadLog(new Log.Text(log, ""), Objects.toString(e.getMessage()));
@@ -220,7 +220,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     /** Calls have a timeout and run in parallel, so that doctor stays fast even if many servers hang. */
     private static <T, R> List<R> inParallel(List<T> inputs, Function<T, R> call) {
-        ExecutorService threads = Executors.newFixedThreadPool(CALLS_AT_ONCE);
+        ExecutorService threads = Executors.newFixedThreadPool(MAX_PARALLEL_CALLS);
         try {
             List<Callable<R>> calls = new ArrayList<>();
             for (T input : inputs) {
@@ -243,7 +243,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     private Question.Answer answer(Cluster cluster, Question question) {
         try {
-            Program.Answer result = cluster.run(timeout, question.words());
+            Program.Answer result = cluster.run(timeout, question.arguments());
             return new Question.Answer(question, result.text() + result.err());
         } catch (UnusableInputException e) {
             return new Question.Answer(question, Objects.toString(e.getMessage()), true);

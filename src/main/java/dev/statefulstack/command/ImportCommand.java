@@ -48,7 +48,7 @@ final class ImportCommand implements Callable<Integer> {
                             + String.join(" or ", result.clusters())));
             return ExitCode.USAGE;
         }
-        List<String> failures = PathArguments.tellFailures(result, main.err);
+        List<String> failures = PathArguments.reportFailures(result, main.err);
         String script = Adoption.script(result.documents(), failures, Systems.imports());
         if (script.isEmpty() && failures.isEmpty()) {
             main.err.println(Printable.line("there is no StatefulSet in " + paths

@@ -115,7 +115,7 @@ final class LintCommand implements Callable<Integer> {
         if (writeBaseline && result.failures().isEmpty()) {
             return write(known, result.baseline());
         }
-        boolean colour = format == Format.text && main.out.isOfJvm() && CommandLine.Help.Ansi.AUTO.enabled();
+        boolean colour = format == Format.text && main.out.isStandardStream() && CommandLine.Help.Ansi.AUTO.enabled();
         String listed = infos && format == Format.text ? result.infos(colour) : "";
         main.out.print(listed + (listed.isEmpty() ? "" : "\n") + result.as(format.name(), colour));
         main.out.flush();

@@ -31,7 +31,7 @@ final class PathArguments {
     }
 
     /** Prints and returns the inputs that could not be read, so that a command never skips one silently. */
-    static List<String> tellFailures(LintResult result, PrintStream err) {
+    static List<String> reportFailures(LintResult result, PrintStream err) {
         List<String> failures = new ArrayList<>(result.failures());
         for (Finding finding : result.findings()) {
             // Only rules that cannot be silenced make a file unreadable. A number instead of a string does not.

@@ -23,7 +23,7 @@ final class ProgressLine implements Progress, AutoCloseable {
 
     /** Shows nothing in a file, in a pipe or under Maven. */
     static ProgressLine on(Utf8Stream err) {
-        return new ProgressLine(err, err.isOfJvm() && isTerminal());
+        return new ProgressLine(err, err.isStandardStream() && isTerminal());
     }
 
     /** Since Java 22, a console can exist without a terminal, and {@code Console.isTerminal} distinguishes the two. */

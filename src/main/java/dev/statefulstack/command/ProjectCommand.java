@@ -13,7 +13,7 @@ import picocli.CommandLine.ParentCommand;
 /** A command that works on the stacks of a project. */
 @SuppressWarnings("NullAway.Init") // picocli sets the parent
 abstract class ProjectCommand implements Callable<Integer> {
-    static final String ENDED = "the JVM exited before the command finished"
+    static final String JVM_EXITED = "the JVM exited before the command finished"
             + "\n  why: the run was interrupted, or a provider, an edit or one of their libraries calls System.exit"
             + "\n  fix: throw an exception instead of calling System.exit";
 
@@ -28,13 +28,13 @@ abstract class ProjectCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        sources.refuseNone("");
+        sources.requireSource("");
         if (main.failure == main.err) {
             // The Maven goals pass default directories, which a project may lack.
-            sources.refuseMissing();
+            sources.requireExisting();
         }
         // The whole command counts as user code: stacks run their edits when they generate manifests.
-        return UserCode.run(main.err, ENDED, this::exitCode);
+        return UserCode.run(main.err, JVM_EXITED, this::exitCode);
     }
 
     private Integer exitCode() {

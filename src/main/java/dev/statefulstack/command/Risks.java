@@ -73,7 +73,7 @@ final class Risks {
                 try {
                     String folder = target.folder().toString();
                     Snapshot now = Snapshot.ofFiles(folder, files, origins);
-                    tell(environment, Systems.change(Snapshot.ofFiles(folder, old), now, VERSION, VERSION), out);
+                    appendRisks(environment, Systems.change(Snapshot.ofFiles(folder, old), now, VERSION, VERSION), out);
                 } catch (UnusableInputException edited) {
                     // The old files were edited manually, and cannot be compared.
                 }
@@ -82,7 +82,7 @@ final class Risks {
         return Printable.text(out.toString());
     }
 
-    private void tell(String environment, Change change, StringBuilder out) {
+    private void appendRisks(String environment, Change change, StringBuilder out) {
         List<Verdict> dangers = change.of(Effect.FAILING);
         if (dangers.isEmpty()) {
             return;

@@ -68,7 +68,7 @@ final class SecretsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return UserCode.run(Objects.requireNonNull(main).err, ProjectCommand.ENDED, this::exitCode);
+        return UserCode.run(Objects.requireNonNull(main).err, ProjectCommand.JVM_EXITED, this::exitCode);
     }
 
     private Integer exitCode() {

@@ -73,7 +73,7 @@ final class SourceOptions {
      *
      * @param before a prefix for the message, which names what else is missing
      */
-    void refuseNone(String before) {
+    void requireSource(String before) {
         if (!areGiven()) {
             throw new ParameterException(
                     command.commandLine(),
@@ -83,16 +83,16 @@ final class SourceOptions {
     }
 
     /** Fails if a path does not exist: a mistyped path would look like a project without stacks. */
-    void refuseMissing() {
+    void requireExisting() {
         for (Path folder : classes) {
-            refuseMissing("--classes", folder);
+            requireExisting("--classes", folder);
         }
         if (scripts != null) {
-            refuseMissing("--scripts", scripts);
+            requireExisting("--scripts", scripts);
         }
     }
 
-    private void refuseMissing(String option, Path path) {
+    private void requireExisting(String option, Path path) {
         if (Files.notExists(path)) {
             throw new ParameterException(
                     command.commandLine(),

@@ -136,15 +136,15 @@ final class VersionOptions {
             }
             return clusters;
         }
-        sources.refuseNone("there is no NEW, and ");
+        sources.requireSource("there is no NEW, and ");
         Map<String, Project.Folder> all = sources.project(err, Progress.NONE).files(layout, environments);
         List<String> known = List.copyOf(all.keySet());
         if (!environments.isEmpty()) {
-            refuseUnknown(all.keySet());
+            requireKnownEnvironments(all.keySet());
             all.keySet().retainAll(environments);
         }
         Map<String, List<String>> written =
-                WrittenFiles.byEnvironment(place.isEmpty() ? "" : listOfWritten(place), known);
+                WrittenFiles.byEnvironment(place.isEmpty() ? "" : generatedFileList(place), known);
         if (!environments.isEmpty()) {
             written.keySet().retainAll(environments);
         }
@@ -166,7 +166,7 @@ final class VersionOptions {
     }
 
     /** Returns the list of generated files; other files are not the project's. Empty if nothing was generated yet. */
-    private static String listOfWritten(String place) throws Problem {
+    private static String generatedFileList(String place) throws Problem {
         String list = Snapshot.texts(place, List.of(WrittenFiles.LIST)).get(WrittenFiles.LIST);
         if (list == null && (Files.exists(FileNames.path(place)) || place.indexOf(':') > 0)) {
             throw Problem.unreadable(place + " has no list of generated files, " + WrittenFiles.LIST
@@ -180,7 +180,7 @@ final class VersionOptions {
                 + "\n";
     }
 
-    private void refuseUnknown(Collection<String> known) {
+    private void requireKnownEnvironments(Collection<String> known) {
         for (String environment : environments) {
             if (!known.contains(environment)) {
                 throw unusable("--environment", environment, "there are '" + String.join("', '", known) + "'");

@@ -3,7 +3,7 @@ package dev.statefulstack.custom;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessPlanner;
@@ -20,7 +20,7 @@ final class CustomPlanner {
 
     private CustomPlanner() {}
 
-    static Plan plan(Settings settings, String system, Role role) {
+    static Plan plan(Settings settings, String system, PodRole role) {
         ProcessPlanner process = new ProcessPlanner(settings);
         Group members = Group.stateful(
                 process.identity().withRole(role),
@@ -41,8 +41,8 @@ final class CustomPlanner {
         Integer minReady = options.find(CustomOptions.MIN_READY);
         return new Lifecycle(
                 options.find(CustomOptions.IN_ORDER) == null ? Lifecycle.Start.PARALLEL : Lifecycle.Start.ORDERED,
-                process.before(),
-                process.probes(null, process.accepts()),
+                process.initContainers(),
+                process.probes(null, process.defaultReadiness()),
                 new Lifecycle.Stop(process.grace(GRACE), beforeStop == null ? null : new Lifecycle.Run(beforeStop)),
                 minReady == null ? MIN_READY : minReady);
     }

@@ -3,13 +3,13 @@ package dev.statefulstack.custom;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.rules.QuorumRules;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessBase;
-import dev.statefulstack.stack.ProcessChecks;
+import dev.statefulstack.stack.ProcessValidator;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.system.SystemSpec;
 import java.util.List;
@@ -26,11 +26,11 @@ public final class CustomStack extends ProcessBase<CustomStack> {
     /** The value of the label {@code app.kubernetes.io/name}. */
     private final String system;
 
-    private final Role role;
-    private final List<Check> checks;
+    private final PodRole role;
+    private final List<ManifestCheck> checks;
 
     /** @param role the labels that distinguish these pods from the system's other pods */
-    CustomStack(Options options, String system, Role role, List<Check> checks) {
+    CustomStack(Options options, String system, PodRole role, List<ManifestCheck> checks) {
         super(options);
         this.system = system;
         this.role = role;
@@ -42,8 +42,8 @@ public final class CustomStack extends ProcessBase<CustomStack> {
      *
      * @param checks the checks of the built-in systems, which apply if the stack runs one of their images
      */
-    public static CustomStack named(String name, List<Check> checks) {
-        return new CustomStack(options(name, DEFAULT_CPU, DEFAULT_MEMORY), String.valueOf(name), Role.ALL, checks);
+    public static CustomStack named(String name, List<ManifestCheck> checks) {
+        return new CustomStack(options(name, DEFAULT_CPU, DEFAULT_MEMORY), String.valueOf(name), PodRole.ALL, checks);
     }
 
     /**
@@ -75,7 +75,7 @@ public final class CustomStack extends ProcessBase<CustomStack> {
 
     /** Sets the {@code preStop} hook: a command that runs in the container before SIGTERM, within the grace period. */
     public CustomStack beforeStop(String... command) {
-        return words(CustomOptions.BEFORE_STOP, command);
+        return setCommand(CustomOptions.BEFORE_STOP, command);
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class CustomStack extends ProcessBase<CustomStack> {
 
     @Override
     protected List<Rule> rules() {
-        return ProcessChecks.rulesWith(CustomChecks.class, QuorumRules.class);
+        return ProcessValidator.rulesWith(CustomValidator.class, QuorumRules.class);
     }
 
     @Override
@@ -94,13 +94,13 @@ public final class CustomStack extends ProcessBase<CustomStack> {
     }
 
     @Override
-    protected List<Check> checks() {
+    protected List<ManifestCheck> checks() {
         return checks;
     }
 
     @Override
     protected void check(Settings settings, Report report) {
-        new CustomChecks(settings, report).run();
+        new CustomValidator(settings, report).run();
     }
 
     @Override

@@ -1,14 +1,14 @@
 package dev.statefulstack.custom;
 
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.QuorumRules;
 import dev.statefulstack.stack.ImageVersions;
@@ -61,18 +61,18 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
     }
 
     /** Returns the oldest version that accepts the generated configuration, or null if it is unknown. */
-    protected @Nullable Version oldest() {
+    protected @Nullable Version oldestVersion() {
         return null;
     }
 
     /** Returns the fix for an unsupported image. {@code last} is the last path segment of the supported one. */
-    protected String otherImage(String last) {
+    protected String unsupportedImageFix(String last) {
         return "use an image whose name ends in /" + last
                 + ", or configure another image yourself with StatefulStack.of(name)";
     }
 
     /** Returns whether the members form a majority quorum. Default: true. */
-    protected boolean votes() {
+    protected boolean hasQuorum() {
         return true;
     }
 
@@ -82,14 +82,14 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
     }
 
     /** Returns a stack named {@code <stack>-<component>} for additional pods. It inherits this stack's image and resources. */
-    protected final CustomStack besides(Settings settings, String component) {
+    protected final CustomStack componentStack(Settings settings, String component) {
         Options options = withoutEnv().called(settings.name() + "-" + component);
-        return new CustomStack(options, system.name(), Role.component(component), List.of());
+        return new CustomStack(options, system.name(), PodRole.component(component), List.of());
     }
 
     /** Returns the labels that distinguish the members from other pods. Bitnami's charts use the system's name as the component. */
-    protected Role role(Settings settings) {
-        return settings.release() == null ? Role.ALL : Role.component(system.name());
+    protected PodRole role(Settings settings) {
+        return settings.release() == null ? PodRole.ALL : PodRole.component(system.name());
     }
 
     @Override
@@ -98,7 +98,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
     }
 
     @Override
-    protected final SystemRules changes() {
+    protected final SystemComparison changes() {
         return system.changes();
     }
 
@@ -108,7 +108,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
     }
 
     @Override
-    protected final List<Check> checks() {
+    protected final List<ManifestCheck> checks() {
         return List.of(system.check());
     }
 
@@ -118,8 +118,8 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
         if (image != null) {
             image(settings, image, report);
         }
-        if (votes()) {
-            CustomChecks.majority(settings, report);
+        if (hasQuorum()) {
+            CustomValidator.majority(settings, report);
         }
     }
 
@@ -127,13 +127,13 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Stac
         String last = image.lastSegment();
         boolean isOfSystem = system.images().contains(last);
         Version version = image.version();
-        Version oldest = oldest();
+        Version oldest = oldestVersion();
         if (image.isBitnami() || !isOfSystem) {
             report.add(settings.finding(
                     IMAGE,
                     settings.imageSetting(),
                     "'" + settings.imageText() + "' is not an official image of " + system.name(),
-                    otherImage(isOfSystem ? last : system.images().get(0))));
+                    unsupportedImageFix(isOfSystem ? last : system.images().get(0))));
         } else if (oldest != null && (version == null || !version.isAtLeast(oldest))) {
             report.add(settings.finding(
                     VERSION,

@@ -25,7 +25,7 @@ final class DeploymentPlanner {
     private static final int GRACE = 60;
 
     /** Seconds for calls that are in flight when the drain ends. */
-    static final int CALLS = 10;
+    static final int IN_FLIGHT_SECONDS = 10;
 
     /** Seconds between pod replacements: a client that has just queried DNS may not query again for 30 seconds. */
     private static final int MIN_READY = 30;
@@ -33,8 +33,8 @@ final class DeploymentPlanner {
     private DeploymentPlanner() {}
 
     /** The ports that clients connect to. */
-    static List<Port> open(Settings settings) {
-        return Port.accepting(new ProcessPlanner(settings).ports());
+    static List<Port> clientPorts(Settings settings) {
+        return Port.tcpClientPorts(new ProcessPlanner(settings).ports());
     }
 
     static Plan plan(Settings settings) {
@@ -46,7 +46,7 @@ final class DeploymentPlanner {
                         process.ports(),
                         process.container(),
                         process.storage(List.of()),
-                        lifecycle(settings, process, open(settings).get(0)))
+                        lifecycle(settings, process, clientPorts(settings).get(0)))
                 .stateless();
         List<Port> each = new ArrayList<>(open);
         each.addAll(Port.withRole(process.ports(), Port.Role.METRICS));
@@ -68,9 +68,9 @@ final class DeploymentPlanner {
         Probe readiness = Objects.requireNonNull(process.readiness(serves.every(5)));
         return new Lifecycle(
                 Lifecycle.Start.PARALLEL,
-                process.before(),
+                process.initContainers(),
                 process.probes(readiness.failures(30), readiness),
-                new Lifecycle.Stop(process.grace(Math.max(GRACE, drain(settings) + CALLS)), hook(settings)),
+                new Lifecycle.Stop(process.grace(Math.max(GRACE, drain(settings) + IN_FLIGHT_SECONDS)), hook(settings)),
                 MIN_READY);
     }
 
@@ -83,7 +83,7 @@ final class DeploymentPlanner {
         if (seconds == 0) {
             return null;
         }
-        return settings.site().kubernetes().isAtLeast(KubernetesVersion.SLEEP_ACTION)
+        return settings.target().kubernetes().isAtLeast(KubernetesVersion.SLEEP_ACTION)
                 ? new Lifecycle.Wait(seconds)
                 : new Lifecycle.Run(List.of("sleep", Integer.toString(seconds)));
     }

@@ -9,7 +9,7 @@ import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessBase;
-import dev.statefulstack.stack.ProcessChecks;
+import dev.statefulstack.stack.ProcessValidator;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 
@@ -66,7 +66,7 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
     public String target() {
         Settings settings = settings();
         return "dns:///" + settings.dns().service(Identity.headless(settings.name())) + ":"
-                + DeploymentPlanner.open(settings).get(0).number();
+                + DeploymentPlanner.clientPorts(settings).get(0).number();
     }
 
     @Override
@@ -86,12 +86,12 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
 
     @Override
     protected List<Rule> rules() {
-        return ProcessChecks.rulesWith(DeploymentChecks.class);
+        return ProcessValidator.rulesWith(DeploymentValidator.class);
     }
 
     @Override
     protected void check(Settings settings, Report report) {
-        new DeploymentChecks(settings, report).run();
+        new DeploymentValidator(settings, report).run();
     }
 
     @Override

@@ -29,16 +29,16 @@ public final class Diagram {
     /** The delimiters of addresses in lists, URLs, assignments and scripts. */
     private static final String SEPARATORS = " \t\r\n,;=@\"'/\\()[]{}<>|&`";
 
-    private static final int MOST_NAMES = 3;
+    private static final int MAX_NAMES = 3;
 
     /** More callers are drawn as one box, because their arrows would hide everything else. */
-    private static final int MOST_CALLERS = 50;
+    private static final int MAX_CALLERS = 50;
 
     private final Inventory all;
     private final Graph graph;
 
     /** The invalid fields that were removed from each document. */
-    private final IdentityHashMap<Document, List<FieldTypes.Misfit>> unclear = new IdentityHashMap<>();
+    private final IdentityHashMap<Document, List<FieldTypes.Mismatch>> invalidFields = new IdentityHashMap<>();
 
     /** The Services that select each workload, by its document. */
     private final IdentityHashMap<Document, List<ServiceDocument>> services = new IdentityHashMap<>();
@@ -58,10 +58,10 @@ public final class Diagram {
         this.graph = graph;
         List<Document> readable = new ArrayList<>();
         for (Document document : documents) {
-            List<FieldTypes.Misfit> misfits = FieldTypes.refused(document);
-            Document meant = FieldTypes.asMeant(document, misfits);
+            List<FieldTypes.Mismatch> misfits = FieldTypes.rejected(document);
+            Document meant = FieldTypes.withIntendedTypes(document, misfits);
             readable.add(meant);
-            unclear.put(
+            invalidFields.put(
                     meant,
                     misfits.stream().filter(misfit -> misfit.meant() == null).toList());
         }
@@ -151,17 +151,17 @@ public final class Diagram {
         lines.add(workload.document().kind());
         lines.add(workload.name());
         int pods = workload.replicas();
-        List<FieldTypes.Misfit> misfits = unclear.getOrDefault(workload.document(), List.of());
+        List<FieldTypes.Mismatch> misfits = invalidFields.getOrDefault(workload.document(), List.of());
         if (misfits.stream().anyMatch(misfit -> misfit.path().equals("spec.replicas"))) {
             lines.add("pods: unknown number");
         } else if (workload.isStatefulSet()) {
             int last = workload.firstOrdinal() + pods - 1;
             List<String> names = new ArrayList<>();
-            for (int i = workload.firstOrdinal(); i <= last && pods <= MOST_NAMES; i++) {
+            for (int i = workload.firstOrdinal(); i <= last && pods <= MAX_NAMES; i++) {
                 names.add(workload.name() + "-" + i);
             }
             lines.add(
-                    pods <= MOST_NAMES
+                    pods <= MAX_NAMES
                             ? String.join(", ", names)
                             : workload.firstPod() + " to " + workload.name() + "-" + last);
         } else if (workload.isDeployment()) {
@@ -191,7 +191,7 @@ public final class Diagram {
      */
     private record Caller(String box, boolean isKnown) {}
 
-    private String somebody(String name) {
+    private String sourceBox(String name) {
         return graph.box(name, "", Shape.ROUND, List.of(name));
     }
 
@@ -201,7 +201,7 @@ public final class Diagram {
         List<Policy> policies = policiesOf(workload);
         if (policies.isEmpty()) {
             for (MapNode port : ports(workload)) {
-                mayCall(List.of(new Caller(somebody("any pod"), false)), workload, Nodes.text(port, "containerPort"));
+                mayCall(List.of(new Caller(sourceBox("any pod"), false)), workload, Nodes.text(port, "containerPort"));
             }
         }
         for (Policy policy : policies) {
@@ -242,18 +242,18 @@ public final class Diagram {
         List<Caller> found = new ArrayList<>();
         List<MapNode> peers = Nodes.maps(rule, "from");
         if (peers.isEmpty()) {
-            found.add(new Caller(somebody("any pod"), false));
+            found.add(new Caller(sourceBox("any pod"), false));
         }
         for (MapNode peer : peers) {
             String network = Nodes.text(peer, "ipBlock", "cidr");
             Map<String, String> namespaces = Nodes.strings(peer, "namespaceSelector", "matchLabels");
             Map<String, String> pods = Nodes.strings(peer, "podSelector", "matchLabels");
             if (!network.isEmpty()) {
-                found.add(new Caller(somebody(network), false));
+                found.add(new Caller(sourceBox(network), false));
             } else if (peer.get("namespaceSelector") != null) {
                 String name = namespaces.getOrDefault("kubernetes.io/metadata.name", "");
                 List<Workload> known = pods.isEmpty() ? List.of() : selected(name, pods);
-                if (!known.isEmpty() && known.size() <= MOST_CALLERS) {
+                if (!known.isEmpty() && known.size() <= MAX_CALLERS) {
                     known.forEach(workload -> found.add(new Caller(box(workload), false)));
                     continue;
                 }
@@ -261,21 +261,21 @@ public final class Diagram {
                         ? "of any namespace"
                         : name.isEmpty() ? "of namespaces with " + labels(namespaces) : "of namespace " + name;
                 found.add(new Caller(
-                        somebody("pods " + (pods.isEmpty() ? "" : "with " + labels(pods) + " ") + where), false));
+                        sourceBox("pods " + (pods.isEmpty() ? "" : "with " + labels(pods) + " ") + where), false));
             } else {
                 String where = target.namespace();
                 List<Workload> known =
                         pods.isEmpty() ? byNamespace.getOrDefault(where, List.of()) : selected(where, pods);
-                if (known.size() > MOST_CALLERS) {
+                if (known.size() > MAX_CALLERS) {
                     String whose = pods.isEmpty() ? "any pod" : "pods with " + labels(pods);
-                    found.add(new Caller(somebody(whose + " of namespace " + target.namespace()), false));
+                    found.add(new Caller(sourceBox(whose + " of namespace " + target.namespace()), false));
                     continue;
                 }
                 for (Workload workload : known) {
                     found.add(new Caller(box(workload), true));
                 }
                 if (known.isEmpty()) {
-                    found.add(new Caller(somebody("pods with " + labels(pods)), false));
+                    found.add(new Caller(sourceBox("pods with " + labels(pods)), false));
                 }
             }
         }
@@ -302,7 +302,7 @@ public final class Diagram {
                 continue;
             }
             if (isForOutside(service)) {
-                graph.arrow(somebody("outside of the cluster"), box(service), number);
+                graph.arrow(sourceBox("outside of the cluster"), box(service), number);
             } else {
                 (service.isHeadless() ? named : others).put(service, number);
             }

@@ -1,6 +1,6 @@
 package dev.statefulstack.doctor;
 
-import dev.statefulstack.doctor.Reason.Kind;
+import dev.statefulstack.doctor.Problem.Kind;
 import dev.statefulstack.manifest.Nodes;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +17,7 @@ final class ClusterDns {
 
     private ClusterDns() {}
 
-    static List<Pod> servers(Live live) {
+    static List<Pod> servers(LiveObjects live) {
         return live.all("Pod").stream()
                 .filter(pod -> pod.namespace().equals(NAMESPACE))
                 .filter(pod ->
@@ -27,13 +27,13 @@ final class ClusterDns {
     }
 
     /** Null if a server is ready, or none is visible. */
-    static @Nullable Reason problem(Live live) {
+    static @Nullable Problem problem(LiveObjects live) {
         List<Pod> servers = servers(live);
         if (servers.isEmpty() || servers.stream().anyMatch(Pod::isReady)) {
             return null;
         }
-        Reason first = Objects.requireNonNull(new PodReasons(live, servers.get(0)).first());
-        return new Reason(
+        Problem first = Objects.requireNonNull(new PodProblems(live, servers.get(0)).first());
+        return new Problem(
                 Kind.CAUSE,
                 "",
                 "no cluster DNS pod is ready: pod " + first.pod() + ": " + first.what(),

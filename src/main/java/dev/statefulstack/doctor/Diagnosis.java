@@ -1,7 +1,7 @@
 package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Diagnostics;
-import dev.statefulstack.doctor.Reason.Kind;
+import dev.statefulstack.doctor.Problem.Kind;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
@@ -13,23 +13,23 @@ import java.util.Map;
 /**
  * What is wrong with a StatefulSet.
  *
- * @param reasons the root cause first; empty for a healthy StatefulSet
+ * @param problems the root cause first; empty for a healthy StatefulSet
  */
-record Diagnosis(Members members, List<Reason> reasons) {
+record Diagnosis(Members members, List<Problem> problems) {
     /** Root causes first, healthy StatefulSets last. */
     static final Comparator<Diagnosis> ORDER = Comparator.comparing(Diagnosis::isHealthy)
             .thenComparing(each ->
-                    each.isHealthy() ? Kind.BESIDES : each.reasons.get(0).kind());
+                    each.isHealthy() ? Kind.UNRELATED : each.problems.get(0).kind());
 
     /** The maximum number of pod names in one line. */
-    private static final int MOST_PODS = 5;
+    private static final int MAX_PODS = 5;
 
     Diagnosis {
-        reasons = reasons.stream().sorted(Comparator.comparing(Reason::kind)).toList();
+        problems = problems.stream().sorted(Comparator.comparing(Problem::kind)).toList();
     }
 
     boolean isHealthy() {
-        return reasons.isEmpty();
+        return problems.isEmpty();
     }
 
     /** Adds the worst StatefulSet of the same system as the root cause, if the problems here can follow from it. */
@@ -37,17 +37,17 @@ record Diagnosis(Members members, List<Reason> reasons) {
         if (isHealthy()
                 || worst.isHealthy()
                 || instance().isEmpty()
-                || !reasons.get(0).canFollowFrom(worst.reasons.get(0))) {
+                || !problems.get(0).canFollowFrom(worst.problems.get(0))) {
             return this;
         }
-        Reason cause = worst.reasons.get(0);
-        List<Reason> all = new ArrayList<>(List.of(new Reason(
+        Problem cause = worst.problems.get(0);
+        List<Problem> all = new ArrayList<>(List.of(new Problem(
                 cause.kind(),
                 "",
                 "the " + worst.members.set().document() + " of the same system is unhealthy",
                 "",
                 cause.next())));
-        all.addAll(reasons);
+        all.addAll(problems);
         return new Diagnosis(members, all);
     }
 
@@ -60,18 +60,18 @@ record Diagnosis(Members members, List<Reason> reasons) {
 
     String text() {
         Workload set = members.set();
-        StringBuilder text = new StringBuilder(Reason.line(set.document().toString())).append(": ");
+        StringBuilder text = new StringBuilder(Problem.line(set.document().toString())).append(": ");
         text.append(members.ready()).append(" of ").append(set.replicas()).append(" pods are ready\n");
         if (isHealthy()) {
             return text + notes();
         }
-        Reason cause = reasons.get(0);
-        Map<String, List<Reason>> lines = lines(reasons);
+        Problem cause = problems.get(0);
+        Map<String, List<Problem>> lines = lines(problems);
         List<String> besides = new ArrayList<>();
         List<String> consequences = new ArrayList<>();
         String first = "";
-        for (Map.Entry<String, List<Reason>> line : lines.entrySet()) {
-            Reason reason = line.getValue().get(0);
+        for (Map.Entry<String, List<Problem>> line : lines.entrySet()) {
+            Problem reason = line.getValue().get(0);
             String told = pods(line.getValue()) + reason.what();
             if (first.isEmpty()) {
                 first = told;
@@ -106,9 +106,9 @@ record Diagnosis(Members members, List<Reason> reasons) {
     }
 
     /** Groups identical reasons of several pods into one line. */
-    static Map<String, List<Reason>> lines(List<Reason> reasons) {
-        Map<String, List<Reason>> lines = new LinkedHashMap<>();
-        for (Reason reason : reasons) {
+    static Map<String, List<Problem>> lines(List<Problem> reasons) {
+        Map<String, List<Problem>> lines = new LinkedHashMap<>();
+        for (Problem reason : reasons) {
             lines.computeIfAbsent(
                             reason.kind() + (reason.pod().isEmpty() ? " " : " pod ") + reason.what(),
                             key -> new ArrayList<>())
@@ -117,18 +117,18 @@ record Diagnosis(Members members, List<Reason> reasons) {
         return lines;
     }
 
-    static String pods(List<Reason> reasons) {
-        List<String> pods = reasons.stream().map(Reason::pod).distinct().toList();
+    static String pods(List<Problem> reasons) {
+        List<String> pods = reasons.stream().map(Problem::pod).distinct().toList();
         if (pods.get(0).isEmpty()) {
             return "";
         }
-        return (pods.size() == 1 ? "pod " : "pods ") + few(pods) + ": ";
+        return (pods.size() == 1 ? "pod " : "pods ") + abbreviate(pods) + ": ";
     }
 
     /** The first names, and how many more there are. */
-    static String few(List<String> pods) {
-        int more = pods.size() - MOST_PODS;
-        return String.join(", ", pods.subList(0, Math.min(MOST_PODS, pods.size())))
+    static String abbreviate(List<String> pods) {
+        int more = pods.size() - MAX_PODS;
+        return String.join(", ", pods.subList(0, Math.min(MAX_PODS, pods.size())))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 }

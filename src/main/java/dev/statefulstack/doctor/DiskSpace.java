@@ -1,6 +1,6 @@
 package dev.statefulstack.doctor;
 
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,16 +11,16 @@ import java.util.regex.Pattern;
 /** The size and free space of one file system according to {@code df}, in KiB. */
 record DiskSpace(long size, long free) {
     /** Servers fail earlier than at zero: PostgreSQL and etcd allocate log segments of 16 and 64 MB at once. */
-    private static final long LEAST_FREE = 64 * 1024;
+    private static final long MIN_FREE = 64 * 1024;
 
     private static final Pattern LINE =
             Pattern.compile("(?m)\\s(\\d{1,15})\\s+\\d+\\s+(-?\\d{1,15})\\s+\\d+%\\s+(/.*)$");
 
     /** Requests the POSIX format, which BusyBox supports too. */
-    static Health question(String container, List<Mount> mounts) {
+    static HealthCheck question(String container, List<Mount> mounts) {
         List<String> program = new ArrayList<>(List.of("df", "-Pk"));
         mounts.forEach(mount -> program.add(mount.path()));
-        return Health.of(container, program, LINE.pattern(), answer -> List.of());
+        return HealthCheck.of(container, program, LINE.pattern(), answer -> List.of());
     }
 
     /** By mount path. */
@@ -35,7 +35,7 @@ record DiskSpace(long size, long free) {
     }
 
     boolean isFull() {
-        return free < LEAST_FREE && free * 10 < size;
+        return free < MIN_FREE && free * 10 < size;
     }
 
     String text() {

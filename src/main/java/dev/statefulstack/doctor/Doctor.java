@@ -1,11 +1,11 @@
 package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Diagnostics;
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.doctor.Question.Answer;
-import dev.statefulstack.doctor.Reason.Kind;
+import dev.statefulstack.doctor.Problem.Kind;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Nodes;
@@ -27,7 +27,7 @@ public final class Doctor {
     /** Listed among the unreadable resources if the caller did not look for the DNS pods. */
     public static final String DNS = "the cluster's DNS";
 
-    private final Live live;
+    private final LiveObjects live;
     private final Redactor redactor;
     private final List<Members> sets = new ArrayList<>();
 
@@ -46,20 +46,20 @@ public final class Doctor {
     /** The same for objects that were read at a known time, such as {@code 2026-12-21T10:00:00Z}. */
     public Doctor(List<Document> objects, List<String> unseen, List<Diagnostics> systems, String readAt) {
         redactor = Document.redactor(objects);
-        List<Ending> endings = new ArrayList<>();
-        systems.forEach(system -> endings.addAll(system.endings()));
-        live = new Live(objects, unseen, endings, Pod.second(readAt));
-        List<Workload> statefulSets = live.sets();
+        List<FatalMessage> endings = new ArrayList<>();
+        systems.forEach(system -> endings.addAll(system.fatalMessages()));
+        live = new LiveObjects(objects, unseen, endings, Pod.second(readAt));
+        List<Workload> statefulSets = live.statefulSets();
         Selections selections = new Selections(live, statefulSets);
         statefulSets.forEach(set -> sets.add(Members.of(live, selections, systems, set)));
     }
 
-    public boolean hasSets() {
+    public boolean hasStatefulSets() {
         return !sets.isEmpty() || !orphans().isEmpty();
     }
 
     /** Whether the objects have a status, which means that they come from a cluster. */
-    public boolean knowsState() {
+    public boolean hasStatus() {
         return sets.isEmpty()
                 || sets.stream()
                         .anyMatch(members -> members.set().document().root().get("status") != null);
@@ -84,12 +84,12 @@ public final class Doctor {
         answers.forEach(answer -> Groups.add(answersBySet, answer.question().set(), answer));
         Map<Document, List<Log.Text>> logsBySet = new HashMap<>();
         logs.forEach(text -> Groups.add(logsBySet, text.log().set(), text));
-        Reason dns = ClusterDns.problem(live);
+        Problem dns = ClusterDns.problem(live);
         for (Members members : sets) {
             Document set = members.set().document();
             Evidence evidence = new Evidence(
                     members, logsBySet.getOrDefault(set, List.of()), answersBySet.getOrDefault(set, List.of()));
-            alone.add(new Diagnosis(members, reasons(members, dns, evidence)));
+            alone.add(new Diagnosis(members, problems(members, dns, evidence)));
         }
         alone.sort(Diagnosis.ORDER);
         Map<String, Diagnosis> worstByInstance = new HashMap<>();
@@ -101,9 +101,9 @@ public final class Doctor {
 
         StringBuilder text = new StringBuilder();
         all.forEach(diagnosis -> text.append(diagnosis.text()));
-        List<Pod> orphans = live.sees("StatefulSet") ? orphans() : List.of();
+        List<Pod> orphans = live.isReadable("StatefulSet") ? orphans() : List.of();
         for (Pod orphan : orphans) {
-            text.append("pod ").append(Reason.line(orphan.name())).append(": its StatefulSet does not exist\n");
+            text.append("pod ").append(Problem.line(orphan.name())).append(": its StatefulSet does not exist\n");
             text.append("  why:   no controller recreates the pod if it is lost; apply the manifests again\n");
         }
         if (!isHealthy && live.hasRead(DNS) && ClusterDns.servers(live).isEmpty()) {
@@ -120,14 +120,14 @@ public final class Doctor {
         }
         StringBuilder text = new StringBuilder("asked: " + Counts.of(answers.size(), "command") + " in running pods; answers: "
                 + answers.stream().filter(Answer::isGiven).count() + "\n");
-        List<Reason> missing = new ArrayList<>();
-        List<Reason> unmeasured = new ArrayList<>();
+        List<Problem> missing = new ArrayList<>();
+        List<Problem> unmeasured = new ArrayList<>();
         for (Answer answer : answers) {
             if (!answer.isGiven()) {
                 (answer.question().topic() == Question.Topic.DISK_SPACE ? unmeasured : missing).add(answer.missing());
             }
         }
-        for (List<Reason> line : Diagnosis.lines(missing).values()) {
+        for (List<Problem> line : Diagnosis.lines(missing).values()) {
             text.append("no answer: " + Diagnosis.pods(line) + line.get(0).what() + "\n  asked: "
                     + line.get(0).next() + "\n");
         }
@@ -157,8 +157,8 @@ public final class Doctor {
                 .toList();
     }
 
-    private static List<Reason> reasons(Members members, @Nullable Reason dns, Evidence evidence) {
-        List<Reason> reasons = new ArrayList<>();
+    private static List<Problem> problems(Members members, @Nullable Problem dns, Evidence evidence) {
+        List<Problem> reasons = new ArrayList<>();
         if (members.set().replicas() == 0) {
             return reasons;
         }
@@ -166,17 +166,17 @@ public final class Doctor {
             reasons.add(dns);
         }
         // Among reasons of one kind, the first is the likeliest root cause.
-        reasons.addAll(SpaceReasons.of(members, evidence));
-        reasons.addAll(LossReasons.of(members, evidence));
-        reasons.addAll(NameReasons.of(members));
-        reasons.addAll(RolloutReasons.of(members, evidence));
-        reasons.addAll(PodReasons.of(members, evidence));
-        reasons.addAll(ServiceReasons.of(members));
-        reasons.addAll(ClaimReasons.of(members));
-        reasons.addAll(ServerReasons.of(members, evidence));
-        if (reasons.isEmpty() && !members.isWhole()) {
+        reasons.addAll(DiskSpaceProblems.of(members, evidence));
+        reasons.addAll(DataLossProblems.of(members, evidence));
+        reasons.addAll(DnsProblems.of(members));
+        reasons.addAll(RolloutProblems.of(members, evidence));
+        reasons.addAll(PodProblems.of(members, evidence));
+        reasons.addAll(ServiceProblems.of(members));
+        reasons.addAll(PvcProblems.of(members));
+        reasons.addAll(ServerProblems.of(members, evidence));
+        if (reasons.isEmpty() && !members.isFullyReady()) {
             reasons.add(
-                    members.reason(Kind.WAITS, "unknown: the readable objects and logs show no cause", "", "get", "pods", "-o", "wide"));
+                    members.problem(Kind.NOT_READY, "unknown: the readable objects and logs show no cause", "", "get", "pods", "-o", "wide"));
         }
         return reasons;
     }

@@ -39,17 +39,17 @@ final class Evidence {
 
     private void readLogs(Pod pod, MapNode status) {
         String container = Nodes.text(status, "name");
-        List<String> exited = LastWords.lines(beforeExit(pod, status));
-        List<String> running = LastWords.lines(running(pod, container));
+        List<String> exited = ExitMessages.lines(beforeExit(pod, status));
+        List<String> running = ExitMessages.lines(running(pod, container));
         List<String> lines = new ArrayList<>(exited);
         lines.addAll(running);
         for (Diagnostics system : members.systems()) {
             for (LogMessage message : system.logMessages()) {
-                int found = lastIndex(lines, message.words());
-                Pattern over = message.over();
+                int found = lastIndex(lines, message.pattern());
+                Pattern over = message.resolvedBy();
                 if (found >= 0 && (over == null || lastIndex(lines, over) < found)) {
                     String line = lines.get(found);
-                    String shown = LastWords.shown(line, message.words());
+                    String shown = ExitMessages.excerpt(line, message.pattern());
                     String command = logCommand(pod, container, found < exited.size());
                     message.facts()
                             .apply(line)

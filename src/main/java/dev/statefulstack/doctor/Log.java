@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /** The end of one container's log, to read with {@code kubectl logs}. */
 public final class Log {
-    private static final int MOST_LINES = 500;
-    private static final int MOST_BYTES = 2_000_000;
+    private static final int MAX_LINES = 500;
+    private static final int MAX_BYTES = 2_000_000;
 
     /** For a ready pod, only this many seconds are read: a server that cannot write keeps logging the error. */
     private static final int RECENT = 60;
@@ -78,13 +78,13 @@ public final class Log {
     }
 
     /** The arguments for {@code kubectl}. */
-    public List<String> words() {
+    public List<String> arguments() {
         List<String> words = new ArrayList<>(
                 pod.document().namespace().isEmpty()
                         ? List.of()
                         : List.of("-n", pod.document().namespace()));
         words.addAll(List.of("logs", pod(), "-c", container(), "--timestamps"));
-        words.addAll(List.of("--tail=" + MOST_LINES, "--limit-bytes=" + MOST_BYTES));
+        words.addAll(List.of("--tail=" + MAX_LINES, "--limit-bytes=" + MAX_BYTES));
         if (isPrevious) {
             words.add("--previous");
         } else if (pod.isReady()) {

@@ -2,7 +2,7 @@ package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Diagnostics;
 import dev.statefulstack.change.Kubectl;
-import dev.statefulstack.doctor.Reason.Kind;
+import dev.statefulstack.doctor.Problem.Kind;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -19,14 +19,14 @@ import java.util.Map;
  * @param services see {@link Selections#services}
  */
 record Members(
-        Live live,
+        LiveObjects live,
         Workload set,
         List<Pod> pods,
         long ready,
         List<Diagnostics> systems,
         List<Selections.Backends> services,
         List<Document> budgets) {
-    static Members of(Live live, Selections selections, List<Diagnostics> systems, Workload set) {
+    static Members of(LiveObjects live, Selections selections, List<Diagnostics> systems, Workload set) {
         List<Pod> pods = new ArrayList<>();
         for (int i = 0; i < set.replicas(); i++) {
             Document pod = live.find("Pod", set.namespace(), set.name() + "-" + (set.firstOrdinal() + i));
@@ -34,7 +34,7 @@ record Members(
                 pods.add(new Pod(pod));
             }
         }
-        long ready = live.sees("Pod")
+        long ready = live.isReadable("Pod")
                 ? pods.stream().filter(Pod::isReady).count()
                 : Nodes.integer(set.document().root(), 0, "status", "readyReplicas");
         List<Diagnostics> owners =
@@ -51,20 +51,20 @@ record Members(
         return pod.name().lastIndexOf('-') == set.name().length() && pod.name().startsWith(set.name());
     }
 
-    boolean isWhole() {
+    boolean isFullyReady() {
         return ready() >= set.replicas();
     }
 
-    String policy(String... path) {
+    String field(String... path) {
         return Nodes.text(set.document().root(), path);
     }
 
     /** A reason that concerns the whole StatefulSet. */
-    Reason reason(Kind kind, String what, String why, String... next) {
-        return new Reason(kind, "", what, why, next.length == 0 ? "" : Kubectl.call(set.document(), next));
+    Problem problem(Kind kind, String what, String why, String... next) {
+        return new Problem(kind, "", what, why, next.length == 0 ? "" : Kubectl.call(set.document(), next));
     }
 
-    static Reason reason(Kind kind, Pod pod, String what, String why, String... next) {
-        return new Reason(kind, pod.name(), what, why, Kubectl.call(pod.document(), next));
+    static Problem problem(Kind kind, Pod pod, String what, String why, String... next) {
+        return new Problem(kind, pod.name(), what, why, Kubectl.call(pod.document(), next));
     }
 }

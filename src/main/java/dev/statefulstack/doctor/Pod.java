@@ -77,7 +77,7 @@ record Pod(Document document) {
     }
 
     /** Whether its network and volumes are set up. Kubernetes 1.28 and older lack the condition. */
-    boolean hasRoom() {
+    boolean isSandboxReady() {
         String status = Nodes.text(condition("PodReadyToStartContainers"), "status");
         return status.isEmpty()
                 ? containers().stream()
@@ -99,7 +99,7 @@ record Pod(Document document) {
     }
 
     /** The minute since which it has been running but not ready; 0 if unknown. */
-    long waitsSince() {
+    long notReadySince() {
         long since = minute(Nodes.text(condition("Ready"), "lastTransitionTime"));
         for (MapNode status : Nodes.maps(document.root(), "status", "containerStatuses")) {
             since = Math.max(since, minute(Nodes.text(status, "state", "running", "startedAt")));

@@ -1,7 +1,7 @@
 package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Workload;
@@ -18,10 +18,10 @@ public final class Question {
 
     private final Workload set;
     private final String pod;
-    private final Health health;
+    private final HealthCheck health;
     private final Topic topic;
 
-    Question(Workload set, String pod, Health health, Topic topic) {
+    Question(Workload set, String pod, HealthCheck health, Topic topic) {
         this.set = set;
         this.pod = pod;
         this.health = health;
@@ -45,7 +45,7 @@ public final class Question {
     }
 
     /** The arguments for {@code kubectl}. */
-    public List<String> words() {
+    public List<String> arguments() {
         List<String> words = new ArrayList<>(List.of("exec", pod, "-c", health.container(), "--"));
         words.addAll(health.program());
         if (!set.namespace().isEmpty()) {
@@ -85,8 +85,8 @@ public final class Question {
         }
 
         /** The command, and the unexpected output. */
-        Reason missing() {
-            return new Reason(Reason.Kind.BESIDES, question.pod, text, "", question.command());
+        Problem missing() {
+            return new Problem(Problem.Kind.UNRELATED, question.pod, text, "", question.command());
         }
     }
 }

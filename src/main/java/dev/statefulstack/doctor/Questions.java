@@ -1,7 +1,7 @@
 package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Diagnostics;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.doctor.Question.Topic;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -23,7 +23,7 @@ final class Questions {
     List<Question> all() {
         List<Question> questions = new ArrayList<>();
         Workload set = members.set();
-        Health others = set.serviceName().isEmpty() || set.containers().isEmpty() ? null : others();
+        HealthCheck others = set.serviceName().isEmpty() || set.containers().isEmpty() ? null : others();
         for (Pod pod : members.pods()) {
             if (!pod.isRunning() || members.live().hasLostNode(pod)) {
                 continue;
@@ -43,7 +43,7 @@ final class Questions {
                 }
             }
             for (Diagnostics system : members.systems()) {
-                for (Health health : system.questions().apply(set, pod.name())) {
+                for (HealthCheck health : system.healthChecks().apply(set, pod.name())) {
                     questions.add(new Question(set, pod.name(), health, Topic.SYSTEM));
                 }
             }
@@ -55,9 +55,9 @@ final class Questions {
         return Nodes.text(members.set().containers().get(0), "name");
     }
 
-    private Health host(Pod pod) {
+    private HealthCheck host(Pod pod) {
         String name = name(pod);
-        return new Health(
+        return new HealthCheck(
                 container(),
                 List.of("hostname", "-f"),
                 "^\\S+\\s*$",
@@ -67,7 +67,7 @@ final class Questions {
     }
 
     /** Also looks up localhost, which is in every pod's hosts file, so that the output is never empty. */
-    private Health others() {
+    private HealthCheck others() {
         List<String> names = new ArrayList<>();
         Document service = members.live()
                 .find("Service", members.set().namespace(), members.set().serviceName());
@@ -81,7 +81,7 @@ final class Questions {
         }
         List<String> program = new ArrayList<>(List.of("getent", "hosts", "localhost"));
         program.addAll(names);
-        return new Health(container(), program, "(?m)^\\S+\\s+localhost", answer -> {
+        return new HealthCheck(container(), program, "(?m)^\\S+\\s+localhost", answer -> {
             List<String> unknown =
                     names.stream().filter(name -> !answer.contains(name)).toList();
             return unknown.isEmpty() ? "" : "DNS cannot resolve " + String.join(", ", unknown);

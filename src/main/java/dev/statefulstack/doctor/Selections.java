@@ -14,9 +14,9 @@ import java.util.Map;
 /** Which Services and PodDisruptionBudgets concern which StatefulSet. Each selector is evaluated once. */
 final class Selections {
     /** A selector that is one label away from more StatefulSets than this points at none of them in particular. */
-    private static final int MOST_NEAR_MISSES = 5;
+    private static final int MAX_NEAR_MISSES = 5;
 
-    private final Live live;
+    private final LiveObjects live;
     private final LabelIndex<Workload> sets = new LabelIndex<>();
     private final LabelIndex<Pod> pods = new LabelIndex<>();
     private final Map<Document, List<Backends>> services = new HashMap<>();
@@ -29,7 +29,7 @@ final class Selections {
      */
     record Backends(ServiceDocument service, List<Pod> pods, long ready) {}
 
-    Selections(Live live, List<Workload> statefulSets) {
+    Selections(LiveObjects live, List<Workload> statefulSets) {
         this.live = live;
         statefulSets.forEach(set -> sets.add(set.namespace(), set.podLabels(), set));
         live.pods().forEach(pod -> pods.add(pod.document().namespace(), pod.labels(), pod));
@@ -81,15 +81,15 @@ final class Selections {
 
     private List<Document> nearMisses(Document service) {
         Map<String, String> selector = new ServiceDocument(service).selector();
-        if (!live.sees("Pod")) {
+        if (!live.isReadable("Pod")) {
             return List.of();
         }
         List<Document> near = new ArrayList<>();
         for (String label : selector.keySet()) {
             Map<String, String> others = new HashMap<>(selector);
             others.remove(label);
-            List<Workload> found = sets.selectedBy(service.namespace(), others, MOST_NEAR_MISSES + 1);
-            near.addAll(found.size() > MOST_NEAR_MISSES ? namesake(service, others) : documents(found));
+            List<Workload> found = sets.selectedBy(service.namespace(), others, MAX_NEAR_MISSES + 1);
+            near.addAll(found.size() > MAX_NEAR_MISSES ? namesake(service, others) : documents(found));
         }
         return near.stream().distinct().toList();
     }

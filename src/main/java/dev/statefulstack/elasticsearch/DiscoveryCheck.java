@@ -2,7 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that nodes discover each other and bootstrap a single cluster. */
-final class DiscoveryCheck implements Check {
+final class DiscoveryCheck implements ManifestCheck {
     private static final Rule SEEDS = Rule.error(
             "es-seed-hosts-not-headless",
             "nodes become ready only after a master is elected, but a normal Service publishes only ready pods:"
@@ -65,7 +65,7 @@ final class DiscoveryCheck implements Check {
         Cluster cluster = new Cluster(documents, Server.in(documents));
         for (Server server : cluster.servers) {
             cluster.seeds(server);
-            cluster.founders(server);
+            cluster.initialMasters(server);
             names(server);
             order(server);
             cluster.clusterName(server);
@@ -77,7 +77,7 @@ final class DiscoveryCheck implements Check {
         String name = server.value("node.name");
         if (name != null && !name.contains("$(") && server.set().replicas() > 1) {
             server.report(
-                    server.as(NODE_NAME),
+                    server.variantOf(NODE_NAME),
                     "env node.name",
                     server.set().replicas() + " nodes would all be named " + name,
                     "set it from the field metadata.name");
@@ -88,14 +88,14 @@ final class DiscoveryCheck implements Check {
         Document set = server.set().document();
         String policy = Nodes.text(set.root(), "spec", "podManagementPolicy");
         if (server.set().isStatefulSet()
-                && server.isMaster()
+                && server.isMasterEligible()
                 && server.set().replicas() > 1
                 && !server.set().isReadyAtOnce()
                 && !policy.equals("Parallel")
                 // OpenSearch opens its HTTP port after 30 seconds, even without a cluster manager.
                 && (server.waitsForOthers() || !server.isOpenSearch())) {
             server.reportSet(
-                    server.stopped(ORDERED),
+                    server.fatalVariantOf(ORDERED),
                     "spec.podManagementPolicy",
                     "podManagementPolicy is '" + policy + "', but "
                             + server.set().replicas() + " " + server.product().master() + "s need each other",
@@ -106,16 +106,16 @@ final class DiscoveryCheck implements Check {
     /** The checks that need several documents. */
     private record Cluster(List<Document> documents, List<Server> servers) {
         void seeds(Server server) {
-            if (server.isAlone()) {
+            if (server.isSingleNode()) {
                 return;
             }
-            if (server.isOpenSearch() && server.set().replicas() == 1 && server.isMaster()) {
+            if (server.isOpenSearch() && server.set().replicas() == 1 && server.isMasterEligible()) {
                 // A single node discovers itself.
                 return;
             }
             if (server.hasNoSeeds() && (server.set().replicas() > 1 || server.enforcesBootstrapChecks())) {
                 server.report(
-                        server.stopped(SEEDS),
+                        server.fatalVariantOf(SEEDS),
                         "env discovery.seed_hosts",
                         "discovery.seed_hosts is not set",
                         headless(server));
@@ -135,22 +135,22 @@ final class DiscoveryCheck implements Check {
             if (service == null) {
                 unknown(server, seed);
             } else if (!Nodes.text(service.root(), "spec", "clusterIP").equals("None")) {
-                found(
+                reportSeed(
                         server,
                         hiding(server),
                         seed + " resolves to a cluster IP, which leads to one random ready node",
                         headless(server));
             } else if (!Nodes.text(service.root(), "spec", "publishNotReadyAddresses")
                     .equals("true")) {
-                found(
+                reportSeed(
                         server,
                         hiding(server),
                         seed + " hides nodes that are not ready",
                         "set publishNotReadyAddresses: true on the Service " + service.name());
             } else if (!selectsMaster(service)) {
-                found(
+                reportSeed(
                         server,
-                        server.as(SEEDS_DATA),
+                        server.variantOf(SEEDS_DATA),
                         seed + " has no " + server.product().master() + "s",
                         headless(server));
             }
@@ -162,7 +162,7 @@ final class DiscoveryCheck implements Check {
 
         /** Nodes that become ready on their own are published after that, and then discover each other. */
         private static Rule hiding(Server server) {
-            return server.waitsForOthers() ? server.stopped(SEEDS) : server.as(SEEDS);
+            return server.waitsForOthers() ? server.fatalVariantOf(SEEDS) : server.variantOf(SEEDS);
         }
 
         /** In third-party manifests, the masters may be defined elsewhere, such as in a separate release. */
@@ -173,15 +173,15 @@ final class DiscoveryCheck implements Check {
             }
             String meant = Nearest.to(seed.split("[.:]", 2)[0], known);
             if (!server.set().document().isFromFile() || !meant.isEmpty()) {
-                found(
+                reportSeed(
                         server,
-                        server.as(SEEDS),
+                        server.variantOf(SEEDS),
                         seed + " is not a Service in these manifests",
                         meant.isEmpty() ? headless(server) : "did you mean " + meant + "?");
             }
         }
 
-        private void found(Server server, Rule rule, String what, String fix) {
+        private void reportSeed(Server server, Rule rule, String what, String fix) {
             server.report(rule, "env discovery.seed_hosts", what, fix);
         }
 
@@ -201,29 +201,29 @@ final class DiscoveryCheck implements Check {
 
         private boolean selectsMaster(Document service) {
             for (Server server : servers) {
-                if (server.isMaster() && selects(service, server)) {
+                if (server.isMasterEligible() && selects(service, server)) {
                     return true;
                 }
             }
             return false;
         }
 
-        void founders(Server server) {
-            String setting = server.founders();
+        void initialMasters(Server server) {
+            String setting = server.initialMastersSetting();
             MapNode variable = server.variable(setting);
             if (variable == null) {
                 return;
             }
-            if (server.isAlone()) {
+            if (server.isSingleNode()) {
                 server.report(
-                        server.stopped(SINGLE_NODE),
+                        server.fatalVariantOf(SINGLE_NODE),
                         "env " + setting,
                         "discovery.type is single-node",
                         "remove one of the two settings");
             }
-            if (!server.isMaster()) {
+            if (!server.isMasterEligible()) {
                 server.report(
-                        server.as(JOINER),
+                        server.variantOf(JOINER),
                         "env " + setting,
                         "nodes without the role "
                                 + server.product().masterRoles().get(0) + " have this setting; their roles are "
@@ -241,20 +241,20 @@ final class DiscoveryCheck implements Check {
                 literal = owner == null ? null : Nodes.text(owner.root(), "data", key);
             }
             if (owner != null && literal != null) {
-                founders(server, owner, path, Server.items(literal));
+                initialMasters(server, owner, path, Server.items(literal));
             }
         }
 
-        private void founders(Server server, Document owner, String path, List<String> names) {
+        private void initialMasters(Server server, Document owner, String path, List<String> names) {
             List<String> unknown = new ArrayList<>(names);
             unknown.removeIf(this::isMaster);
-            boolean few = server.isMaster() && unknown.size() * 2 >= names.size();
+            boolean few = server.isMasterEligible() && unknown.size() * 2 >= names.size();
             for (String name : names) {
                 if (unknown.contains(name)) {
                     owner.report(
                             few
-                                    ? server.stopped(ElasticsearchRules.INITIAL_UNKNOWN)
-                                    : server.as(ElasticsearchRules.INITIAL_UNKNOWN),
+                                    ? server.fatalVariantOf(ElasticsearchRules.INITIAL_UNKNOWN)
+                                    : server.variantOf(ElasticsearchRules.INITIAL_UNKNOWN),
                             path,
                             "'" + name + "' is not a " + server.product().master() + " in these manifests",
                             "use pod names such as " + nameOfMaster() + ", without a domain");
@@ -264,7 +264,7 @@ final class DiscoveryCheck implements Check {
 
         private boolean isMaster(String pod) {
             for (Server server : servers) {
-                if (server.isMaster() && server.ordinal(pod) != null) {
+                if (server.isMasterEligible() && server.ordinal(pod) != null) {
                     return true;
                 }
             }
@@ -273,7 +273,7 @@ final class DiscoveryCheck implements Check {
 
         private String nameOfMaster() {
             for (Server server : servers) {
-                if (server.isMaster()) {
+                if (server.isMasterEligible()) {
                     return server.set().firstPod();
                 }
             }
@@ -292,7 +292,7 @@ final class DiscoveryCheck implements Check {
                         && String.valueOf(server.value("discovery.seed_hosts"))
                                 .equals(other.value("discovery.seed_hosts"))) {
                     server.report(
-                            server.as(CLUSTER_NAME),
+                            server.variantOf(CLUSTER_NAME),
                             "env cluster.name",
                             "cluster.name is " + name + ", but that of "
                                     + other.set().name() + " is " + otherName,
@@ -308,7 +308,7 @@ final class DiscoveryCheck implements Check {
                     for (Server other : servers) {
                         if (ownService && !other.equals(server) && selects(service, other)) {
                             service.report(
-                                    server.as(COMPONENT),
+                                    server.variantOf(COMPONENT),
                                     "spec.selector",
                                     "the Service also selects the pods of "
                                             + other.set().name(),
@@ -317,7 +317,7 @@ final class DiscoveryCheck implements Check {
                     }
                 } else if (server.isDedicatedMaster() && selects(service, server)) {
                     service.report(
-                            server.as(CLIENT),
+                            server.variantOf(CLIENT),
                             "spec.selector",
                             "the client Service selects the dedicated "
                                     + server.product().master() + "s of "

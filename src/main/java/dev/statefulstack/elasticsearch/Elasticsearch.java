@@ -1,7 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
@@ -15,7 +15,7 @@ import java.util.List;
 public final class Elasticsearch {
     /** The checks of generated and third-party manifests; loaded on first use. */
     private static final class Rules {
-        static final List<Check> ALL =
+        static final List<ManifestCheck> ALL =
                 List.of(new DiscoveryCheck(), new SettingsCheck(), new PodCheck(), new HeapCheck());
 
         private Rules() {}
@@ -27,47 +27,47 @@ public final class Elasticsearch {
             .readiness(new ServerFacts.Readiness(List.of("_cluster/health"), ""))
             .variables(ServerFacts.Variables.of("", true))
             .data(Product.ELASTICSEARCH.data(), "path.data")
-            .endings(
+            .fatalMessages(
                     // elastic/elasticsearch BootstrapChecks.MaxMapCountCheck.
-                    new Ending(
+                    new FatalMessage(
                             "max virtual memory areas vm.max_map_count",
                             "the Kubernetes node allows too few memory maps. Have an administrator set"
                                     + " vm.max_map_count=1048576 on the Kubernetes nodes, or set it in a privileged init"
                                     + " container with sysctl -w. If neither is possible, set node.store.allow_mmap to"
                                     + " false, which is slower"),
                     // elastic/elasticsearch NodeEnvironment; 8.3.1 on Kubernetes.
-                    new Ending(
+                    new FatalMessage(
                             "failed to obtain node locks",
                             "the server's user 1000 cannot write to the volume, or another pod uses it. Set"
                                     + " fsGroup: 1000 in the pod's securityContext (hostPath and NFS need chown in"
                                     + " an init container), and give each pod its own PVC with volumeClaimTemplates"),
                     // elastic/elasticsearch NodeMetadata.verifyUpgradeToCurrentVersion.
-                    new Ending(
+                    new FatalMessage(
                             "grade a node from version",
                             "this image cannot read data of the first version in the message. Roll back to the"
                                     + " old image. To upgrade, first move all pods to the intermediate version that the message"
                                     + " names. Downgrades are not supported: restore an older snapshot into an empty cluster"),
                     // elastic/elasticsearch TransportTLSBootstrapCheck.
-                    new Ending(
+                    new FatalMessage(
                             "Transport SSL must be enabled if security is enabled",
                             "with security enabled, nodes must use TLS between each other. Set"
                                     + " xpack.security.transport.ssl.enabled=true and mount certificates for it."
                                     + " Only if no untrusted client can reach the cluster: set xpack.security.enabled=false,"
                                     + " which also disables authentication"))
-            .beginning(
+            .projectDefaults(
                     ".insecure()",
                     ".tls(\"elasticsearch-tls\")",
                     ".password(\"elasticsearch-elastic\", \"password\")",
                     ".storage(\"200Gi\")")
             .check(new ForProduct(Elasticsearch::isMember, Elasticsearch::rules))
-            .questions((set, pod) -> new ElasticsearchDiagnosis(Product.ELASTICSEARCH).questions(set))
+            .healthChecks((set, pod) -> new ElasticsearchDiagnosis(Product.ELASTICSEARCH).questions(set))
             .logMessages(ElasticsearchDiagnosis.logMessages())
             .recovery(loss -> new ElasticsearchDiagnosis(Product.ELASTICSEARCH).recovery(loss))
             .changes(new ElasticsearchChange());
 
     private Elasticsearch() {}
 
-    static List<Check> rules() {
+    static List<ManifestCheck> rules() {
         return Rules.ALL;
     }
 

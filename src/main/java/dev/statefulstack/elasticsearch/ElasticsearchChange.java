@@ -6,7 +6,7 @@ import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** How a change of the manifests affects an Elasticsearch or OpenSearch cluster. */
-public final class ElasticsearchChange implements SystemRules {
+public final class ElasticsearchChange implements SystemComparison {
     private static final Rule INITIAL = Rule.error(
             "es-initial-masters-changed",
             "empty nodes that discover a majority of the listed nodes bootstrap a second, empty cluster; the setting"
@@ -82,7 +82,7 @@ public final class ElasticsearchChange implements SystemRules {
 
     @Override
     public List<Rule> rules() {
-        return Rule.in(ElasticsearchChange.class, MemberCount.class);
+        return Rule.in(ElasticsearchChange.class, Scaling.class);
     }
 
     @Override
@@ -109,7 +109,7 @@ public final class ElasticsearchChange implements SystemRules {
     public ScaleContract scaling(StatefulSetPair set, Versions versions) {
         Server after = Objects.requireNonNull(server(set.after().document()));
         Server before = server(set.before().document());
-        return MemberCount.of(set, before == null ? after : before, after);
+        return Scaling.of(set, before == null ? after : before, after);
     }
 
     @Override
@@ -119,7 +119,7 @@ public final class ElasticsearchChange implements SystemRules {
             Server after = server(set.after().document());
             if (before != null && after != null) {
                 Members members = new Members(set, before, after, versions, verdicts);
-                members.founders();
+                members.initialMasters();
                 members.roles();
                 members.name();
                 members.security();
@@ -152,7 +152,7 @@ public final class ElasticsearchChange implements SystemRules {
             List<Workload> masters = new ArrayList<>();
             for (StatefulSetPair set : sets) {
                 boolean master =
-                        Objects.requireNonNull(server(set.after().document())).isMaster();
+                        Objects.requireNonNull(server(set.after().document())).isMasterEligible();
                 (master ? masters : data).add(set.after());
             }
             if (!data.isEmpty() && !masters.isEmpty()) {
@@ -162,7 +162,7 @@ public final class ElasticsearchChange implements SystemRules {
                         product.rule(ORDER, true),
                         sets.get(0).pair().spot("spec", "template"),
                         product.master() + "s and other nodes restart at the same time",
-                        Remedy.steps().inTurn(data));
+                        Remedy.steps().sequential(data));
             }
         }
     }
@@ -171,12 +171,12 @@ public final class ElasticsearchChange implements SystemRules {
     private void replaced(Versions versions, Verdicts verdicts) {
         for (Pair gone : versions.pairs()) {
             Server old = gone.after() == null ? server(gone.document()) : null;
-            if (old == null || !old.isMaster()) {
+            if (old == null || !old.isMasterEligible()) {
                 continue;
             }
             for (Pair fresh : versions.pairs()) {
                 Server now = fresh.before() == null ? server(fresh.document()) : null;
-                if (now != null && now.isMaster() && Objects.equals(now.value(CLUSTER), old.value(CLUSTER))) {
+                if (now != null && now.isMasterEligible() && Objects.equals(now.value(CLUSTER), old.value(CLUSTER))) {
                     verdicts.add(
                             Effect.AT_RISK,
                             product.rule(INITIAL, true),
@@ -194,14 +194,14 @@ public final class ElasticsearchChange implements SystemRules {
         private void add(Rule rule, String variable, String what, String fix) {
             verdicts.add(
                     Effect.AT_RISK,
-                    after.stopped(rule),
+                    after.fatalVariantOf(rule),
                     set.variable(after.text("name"), variable, before, after),
                     what,
                     fix);
         }
 
         /** Removing the list is safe: nodes that have formed a cluster do not need it. */
-        void founders() {
+        void initialMasters() {
             List<String> old = list(before, versions.before().in(set.before().namespace()));
             List<String> now = list(after, versions.after().in(set.after().namespace()));
             if (now.isEmpty() || new TreeSet<>(old).equals(new TreeSet<>(now))) {
@@ -209,16 +209,16 @@ public final class ElasticsearchChange implements SystemRules {
             }
             add(
                     INITIAL,
-                    after.founders(),
+                    after.initialMastersSetting(),
                     (old.isEmpty() ? "(none)" : String.join(",", old)) + " -> " + String.join(",", now),
                     set.after().document().isGenerated()
                             ? "once the cluster is green, call .bootstrapped() and delete the bootstrap ConfigMap; until"
                                     + " then, call .initialReplicas(" + Math.max(1, old.size()) + ")"
-                            : "remove " + after.founders() + " once the cluster is green, and never set it again");
+                            : "remove " + after.initialMastersSetting() + " once the cluster is green, and never set it again");
         }
 
         private static List<String> list(Server server, List<Document> documents) {
-            MapNode variable = server.variable(server.founders());
+            MapNode variable = server.variable(server.initialMastersSetting());
             if (variable == null) {
                 return List.of();
             }
@@ -243,7 +243,7 @@ public final class ElasticsearchChange implements SystemRules {
             if (before.isData() && !after.isData()) {
                 lost.add("data");
             }
-            if (before.isMaster() && !after.isMaster()) {
+            if (before.isMasterEligible() && !after.isMasterEligible()) {
                 lost.add(after.product().masterRoles().get(0));
             }
             if (!lost.isEmpty()) {
@@ -282,12 +282,12 @@ public final class ElasticsearchChange implements SystemRules {
             if (!before.isHttps() && after.isHttps()) {
                 remedy.before(
                         "Prepare the clients: after this change, they need https"
-                                + (before.hasPassword() ? "." : " and a password."),
+                                + (before.requiresAuthentication() ? "." : " and a password."),
                         List.of());
             }
             verdicts.add(
                     Effect.AT_RISK,
-                    after.stopped(TRANSPORT),
+                    after.fatalVariantOf(TRANSPORT),
                     set.variable(
                             after.text("name"),
                             after.isOpenSearch() ? "DISABLE_SECURITY_PLUGIN" : "xpack.security.transport.ssl.enabled",
@@ -317,7 +317,7 @@ public final class ElasticsearchChange implements SystemRules {
             if (was == null || is == null) {
                 return;
             }
-            String stop = stopBetween(after.product(), was, is);
+            String stop = requiredUpgrade(after.product(), was, is);
             if (is.isAtLeast(was) && stop.isEmpty()) {
                 if (is.major() > was.major()) {
                     newer(was, is);
@@ -326,7 +326,7 @@ public final class ElasticsearchChange implements SystemRules {
             }
             verdicts.add(
                     Effect.AT_RISK,
-                    after.stopped(stop.isEmpty() ? OLDER : SKIPPED),
+                    after.fatalVariantOf(stop.isEmpty() ? OLDER : SKIPPED),
                     set.image(after.text("name"), before, after),
                     after.product().name() + " " + was + " -> " + is,
                     stop.isEmpty() ? "restore a snapshot from before the upgrade into a new cluster" : stop);
@@ -335,7 +335,7 @@ public final class ElasticsearchChange implements SystemRules {
         private void newer(Version was, Version is) {
             verdicts.add(
                     Effect.IN_PLACE,
-                    after.stopped(NEWER),
+                    after.fatalVariantOf(NEWER),
                     set.image(after.text("name"), before, after),
                     after.product().name() + " " + was + " -> " + is,
                     Remedy.steps()
@@ -356,7 +356,7 @@ public final class ElasticsearchChange implements SystemRules {
         }
 
         /** The intermediate upgrade that is required; empty if the upgrade is supported. */
-        private static String stopBetween(Product product, Version was, Version is) {
+        private static String requiredUpgrade(Product product, Version was, Version is) {
             // The upgrade paths have no step from 8.19 to 9.0.
             return product.equals(Product.ELASTICSEARCH)
                             && is.major() == 9
@@ -364,7 +364,7 @@ public final class ElasticsearchChange implements SystemRules {
                             && was.major() == 8
                             && was.minor() == 19
                     ? "only 8.18 can be upgraded to 9.0: upgrade to 9.1 or newer"
-                    : product.releases().refusal(was, is);
+                    : product.releases().unsupportedUpgradeFix(was, is);
         }
     }
 }

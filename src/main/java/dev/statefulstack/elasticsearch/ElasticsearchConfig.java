@@ -21,7 +21,7 @@ final class ElasticsearchConfig {
     private static final String MEMORY_LOCK = "bootstrap.memory_lock";
 
     /** The secure setting in which the image stores {@code ELASTIC_PASSWORD}. */
-    static final String FIRST_PASSWORD = "bootstrap.password";
+    static final String BOOTSTRAP_PASSWORD = "bootstrap.password";
 
     /** Keys that a stack computes, with the fix to suggest. */
     private static final Map<String, String> COMPUTED = new TreeMap<>();
@@ -133,7 +133,7 @@ final class ElasticsearchConfig {
     }
 
     /** Whether it is an index setting, as opposed to a node setting. */
-    static boolean isOfIndices(String key) {
+    static boolean isIndexSetting(String key) {
         return key.startsWith("index.");
     }
 
@@ -142,7 +142,7 @@ final class ElasticsearchConfig {
     }
 
     /** Whether YAML parses it as null. */
-    static boolean isNothing(String value) {
+    static boolean isYamlNull(String value) {
         return switch (value.strip()) {
             case "", "~", "null", "Null", "NULL" -> true;
             default -> false;
@@ -157,7 +157,7 @@ final class ElasticsearchConfig {
     static ServerSettings.@Nullable Remark type(
             String key, String written, @Nullable String value, @Nullable Version version) {
         if (value == null
-                || isNothing(value)
+                || isYamlNull(value)
                 || misreading(value) != null
                 || value.strip().matches("[\\[{].*")) {
             return null;

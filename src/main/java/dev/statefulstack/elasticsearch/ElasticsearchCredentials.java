@@ -30,7 +30,7 @@ final class ElasticsearchCredentials {
     private static final String MONITORING_USER = "remote_monitoring_user";
 
     /** Only the exporter reads it. */
-    private static final Credential MONITORING = Credential.of("password of " + MONITORING_USER, Read.BY_HAND)
+    private static final Credential MONITORING = Credential.of("password of " + MONITORING_USER, Read.STORED_IN_SERVER)
             .variables("ES_PASSWORD")
             .how(
                     "set it in the Elasticsearch cluster first, with elasticsearch-reset-password --interactive --username "

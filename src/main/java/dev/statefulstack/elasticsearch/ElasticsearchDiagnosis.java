@@ -1,7 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.change.Recovery;
@@ -74,7 +74,7 @@ final class ElasticsearchDiagnosis {
         return member.find() ? List.of(Fact.volumeFull("").about(member.group(1))) : List.of();
     }
 
-    List<Health> questions(Workload set) {
+    List<HealthCheck> questions(Workload set) {
         Server server = server(set);
         return List.of(
                 ask(
@@ -91,12 +91,12 @@ final class ElasticsearchDiagnosis {
                         ElasticsearchDiagnosis::blocks));
     }
 
-    private static Health ask(Server server, List<String> paths, String answer, Function<String, List<Fact>> facts) {
+    private static HealthCheck ask(Server server, List<String> paths, String answer, Function<String, List<Fact>> facts) {
         List<String> program = curl(server, "-sSk");
         for (String path : paths) {
             program.add((server.isHttps() ? "https" : "http") + "://localhost:9200/" + path);
         }
-        return Health.of(Nodes.text(server.container(), "name"), program, answer, facts);
+        return HealthCheck.of(Nodes.text(server.container(), "name"), program, answer, facts);
     }
 
     /** Whether {@link #curl} can authenticate. */

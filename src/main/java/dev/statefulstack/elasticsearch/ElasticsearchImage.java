@@ -26,9 +26,9 @@ public final class ElasticsearchImage {
             .series("9.3.8", "2026-08-04")
             .series("9.4.10", "")
             .series("9.5.7", "")
-            .way("7.17", "8.0")
-            .way("8.18", "9.0")
-            .way("8.19", "9.1");
+            .upgradePath("7.17", "8.0")
+            .upgradePath("8.18", "9.0")
+            .upgradePath("8.19", "9.1");
 
     /** The oldest version whose settings and security defaults this package supports. */
     static final Version FIRST = RELEASES.first();
@@ -93,11 +93,11 @@ public final class ElasticsearchImage {
      * name but is not compatible, so it is excluded.
      */
     static @Nullable ElasticsearchImage recognise(ImageReference image) {
-        boolean official = isNamedLikeIt(image) && !image.isBitnami();
+        boolean official = hasImageName(image) && !image.isBitnami();
         return official && image.tag() != null ? official(image.tag()) : null;
     }
 
-    static boolean isNamedLikeIt(ImageReference image) {
+    static boolean hasImageName(ImageReference image) {
         return image.lastSegment().equals("elasticsearch");
     }
 

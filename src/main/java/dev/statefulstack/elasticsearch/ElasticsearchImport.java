@@ -18,11 +18,11 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
                 name -> ElasticsearchStack.named(name).insecure(),
                 ElasticsearchStack::takesOver,
                 "ELASTICSEARCH_.*",
-                Word.of("cluster.name", "clusterName").inChart("elastic"),
-                Word.of("ELASTICSEARCH_CLUSTER_NAME", "clusterName").inChart("elastic"),
-                Word.heap("ELASTICSEARCH_HEAP_SIZE").inChart("1024m"),
-                Word.heap("ES_JAVA_OPTS"),
-                Word.plain("node.store.allow_mmap", "withoutMemoryMap"));
+                OptionMapping.of("cluster.name", "clusterName").inChart("elastic"),
+                OptionMapping.of("ELASTICSEARCH_CLUSTER_NAME", "clusterName").inChart("elastic"),
+                OptionMapping.heap("ELASTICSEARCH_HEAP_SIZE").inChart("1024m"),
+                OptionMapping.heap("ES_JAVA_OPTS"),
+                OptionMapping.plain("node.store.allow_mmap", "withoutMemoryMap"));
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
     }
 
     @Override
-    protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {
+    protected void addExtraCalls(Member member, Map<String, String> lines, Input input, Calls calls) {
         boolean encrypted =
                 (member.env("ELASTICSEARCH_ENABLE_SECURITY") + member.env("xpack.security.enabled")).contains("true");
         if (encrypted) {

@@ -43,7 +43,7 @@ final class ElasticsearchPlanner {
     private static final String READINESS = "readiness";
 
     /** The key in the bootstrap ConfigMap, which is removed once the cluster has formed. */
-    static final String FOUNDERS = "initial-master-nodes";
+    static final String INITIAL_MASTER_NODES = "initial-master-nodes";
 
     /** The grace period of a data node in seconds, mostly spent waiting for copies of its shards. */
     private static final int GRACE = 600;
@@ -121,7 +121,7 @@ final class ElasticsearchPlanner {
                 topology.clientSet().identity().role(),
                 List.of(http(settings))));
         Plan plan = settings.plan(
-                        "elasticsearch", version.toString(), new Plan.Parts(groups, services, safeguards, founders()))
+                        "elasticsearch", version.toString(), new Plan.Parts(groups, services, safeguards, bootstrapConfig()))
                 .withCertificates(certificates());
         // New masters would make the data nodes discard their shards, so the data nodes must be empty too.
         return isGated()
@@ -134,7 +134,7 @@ final class ElasticsearchPlanner {
 
     /** Only the readiness port shows without authentication that a node has joined. */
     private boolean isGated() {
-        return !topology.alone() && hasReadinessPort();
+        return !topology.singleNode() && hasReadinessPort();
     }
 
     /** Votes are bound to node IDs, so empty nodes that join cannot outvote a node with data. */
@@ -252,7 +252,7 @@ final class ElasticsearchPlanner {
 
     private List<Env> env(Topology.NodeSet set) {
         List<Env> env = new ArrayList<>();
-        env.add(Env.ownName());
+        env.add(Env.podName());
         env.add(new Env("POD_IP", Env.Self.ADDRESS));
         env.add(Env.of("cluster.name", clusterName(settings)));
         env.add(new Env("node.name", Env.Self.NAME));
@@ -284,7 +284,7 @@ final class ElasticsearchPlanner {
      * Only master-eligible nodes get the variable; on other nodes it is an error.
      */
     private void discovery(List<Env> env, Topology.NodeSet set) {
-        if (topology.alone()) {
+        if (topology.singleNode()) {
             env.add(Env.of("discovery.type", "single-node"));
             return;
         }
@@ -292,21 +292,21 @@ final class ElasticsearchPlanner {
                 "discovery.seed_hosts",
                 settings.dns().service(topology.masterSet().identity().headless())));
         if (set.isMaster()) {
-            env.add(new Env("cluster.initial_master_nodes", new Env.ConfigKey(foundersName(), FOUNDERS, true)));
+            env.add(new Env("cluster.initial_master_nodes", new Env.ConfigKey(bootstrapConfigName(), INITIAL_MASTER_NODES, true)));
         }
     }
 
-    private List<ConfigData> founders() {
-        if (topology.alone() || settings.options().get(ElasticsearchOptions.FOUNDED)) {
+    private List<ConfigData> bootstrapConfig() {
+        if (topology.singleNode() || settings.options().get(ElasticsearchOptions.FOUNDED)) {
             return List.of();
         }
         Map<String, String> data = new TreeMap<>();
         // The server compares with node.name and resolves nothing, so full DNS names would never match.
-        data.put(FOUNDERS, PeerExpression.of("{name}").forAll(topology.founders(settings), List.of(), ","));
-        return List.of(new ConfigData(foundersName(), data).inPlace());
+        data.put(INITIAL_MASTER_NODES, PeerExpression.of("{name}").forAll(topology.initialMasters(settings), List.of(), ","));
+        return List.of(new ConfigData(bootstrapConfigName(), data).inPlace());
     }
 
-    private String foundersName() {
+    private String bootstrapConfigName() {
         return settings.name() + "-bootstrap";
     }
 

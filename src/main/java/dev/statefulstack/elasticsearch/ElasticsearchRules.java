@@ -33,7 +33,7 @@ final class ElasticsearchRules {
             "these settings have had no effect since 7.0, and version 8 does not start with unknown settings",
             "Elastic documentation: obsolete Zen discovery settings; testcontainers/testcontainers-python issue 228");
 
-    static final Rule OF_INDICES = Rule.error(
+    static final Rule INDEX_SETTING = Rule.error(
             "es-setting-of-indices",
             "the server does not start: 'node settings must not contain any index level settings'",
             "elastic/elasticsearch SettingsModule; tried on 8.19.21");

@@ -78,13 +78,13 @@ final class ElasticsearchSignals {
             Panel.by(
                     "name",
                     "Heap used",
-                    Unit.SHARE,
+                    Unit.RATIO,
                     "elasticsearch_jvm_memory_used_bytes{$own,area=\"heap\"} / "
                             + "elasticsearch_jvm_memory_max_bytes{$own}"),
             Panel.by(
                     "name",
                     "Time in garbage collection",
-                    Unit.SHARE,
+                    Unit.RATIO,
                     Panel.rate("elasticsearch_jvm_gc_collection_seconds_sum{$own}")));
 
     private static final String IMAGE = "quay.io/prometheuscommunity/elasticsearch-exporter:v1.10.0";

@@ -1,10 +1,10 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -88,7 +88,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
     /** Disables TLS and authentication. Overrides {@link #tls} and {@link #certificateFrom}. */
     public ElasticsearchStack insecure() {
         return record(ElasticsearchOptions.SECURITY, ElasticsearchOptions.Insecure.INSTANCE)
-                .forget(ElasticsearchOptions.PASSWORD)
+                .unset(ElasticsearchOptions.PASSWORD)
                 .withoutIssuer();
     }
 
@@ -292,7 +292,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
 
     /** Removes a setting of an earlier {@link #secureSetting} call. Reports a finding if there is none. */
     public ElasticsearchStack withoutSecureSetting(String setting) {
-        return forget(ElasticsearchOptions.SECURE_SETTING, setting, "withoutSecureSetting");
+        return unset(ElasticsearchOptions.SECURE_SETTING, setting, "withoutSecureSetting");
     }
 
     // ---- outputs
@@ -346,35 +346,35 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
 
     @Override
     protected List<Rule> rules() {
-        return Rule.in(ElasticsearchChecks.class, MemberChecks.class, ConfigChecks.class, MemoryChecks.class);
+        return Rule.in(ElasticsearchValidator.class, MemberValidator.class, ConfigValidator.class, MemoryValidator.class);
     }
 
     @Override
-    protected SystemRules changes() {
+    protected SystemComparison changes() {
         return Elasticsearch.SPEC.changes();
     }
 
     @Override
     protected List<Rule> changeRules() {
-        return Rule.in(ElasticsearchChange.class, MemberCount.class);
+        return Rule.in(ElasticsearchChange.class, Scaling.class);
     }
 
     @Override
-    protected List<Check> checks() {
+    protected List<ManifestCheck> checks() {
         return Elasticsearch.rules();
     }
 
     @Override
-    protected List<Check> systems() {
+    protected List<ManifestCheck> systems() {
         return List.of(Elasticsearch.SPEC.check());
     }
 
     @Override
-    protected List<Requirement> needs(Inventory own) {
+    protected List<Requirement> nodeRequirements(Inventory own) {
         List<Requirement> needs = new ArrayList<>();
         for (Server server : Server.in(own.documents())) {
             if (PodCheck.needsPreparedNodes(server)) {
-                needs.add(Requirement.ofNodes(PodCheck.MAPS, PodCheck.LEAST_MAPS, name()));
+                needs.add(Requirement.ofNodes(PodCheck.MAX_MAP_COUNT, PodCheck.REQUIRED_MAP_COUNT, name()));
             }
         }
         return needs;
@@ -382,7 +382,7 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
 
     @Override
     protected void check(Settings settings, Report report) {
-        new ElasticsearchChecks(settings, report).run();
+        new ElasticsearchValidator(settings, report).run();
     }
 
     @Override

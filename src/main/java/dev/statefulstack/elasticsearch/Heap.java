@@ -7,13 +7,13 @@ package dev.statefulstack.elasticsearch;
  */
 record Heap(long mebibytes) {
     /** Above 31 GiB, the JVM cannot use compressed pointers. */
-    static final long MOST = 31 * 1024;
+    static final long MAX_MIB = 31 * 1024;
 
     /** The minimum of the server's automatic heap sizing. */
-    static final long LEAST = 128;
+    static final long MIN_MIB = 128;
 
     /** The page cache, threads and buffers need the rest. */
-    static final int MOST_PERCENT = 60;
+    static final int MAX_PERCENT = 60;
 
     private static final int MEBIBYTE = 1 << 20;
 
@@ -22,11 +22,11 @@ record Heap(long mebibytes) {
     }
 
     static Heap ofMemory(long bytes) {
-        return new Heap(Math.min(of(bytes / 2).mebibytes, MOST));
+        return new Heap(Math.min(of(bytes / 2).mebibytes, MAX_MIB));
     }
 
     boolean isOver(long memoryBytes) {
-        return mebibytes > MOST || mebibytes > of(memoryBytes / 100 * MOST_PERCENT).mebibytes;
+        return mebibytes > MAX_MIB || mebibytes > of(memoryBytes / 100 * MAX_PERCENT).mebibytes;
     }
 
     /** {@code -Xms2048m -Xmx2048m}. */

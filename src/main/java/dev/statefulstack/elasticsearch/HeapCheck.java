@@ -1,7 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.JvmSizes;
@@ -10,7 +10,7 @@ import dev.statefulstack.plan.Quantities;
 import java.util.List;
 
 /** Checks that the heap fits the memory limit. */
-final class HeapCheck implements Check {
+final class HeapCheck implements ManifestCheck {
     private static final Rule UNSET = Rule.warning(
             "es-heap-unset",
             "the server then computes the heap from the roles that it assumes, which may be wrong",
@@ -35,29 +35,29 @@ final class HeapCheck implements Check {
     private static void check(Server server) {
         String memory = Nodes.text(server.container(), "resources", "limits", "memory");
         if (memory.isEmpty()) {
-            server.report(server.as(NO_LIMIT), "resources", "there is no memory limit", "set one");
+            server.report(server.variantOf(NO_LIMIT), "resources", "there is no memory limit", "set one");
         }
         String name = server.product().javaOptions();
         String options = server.value(name);
         if (options == null && server.has(name)) {
             return;
         }
-        long least = JvmSizes.least(options == null ? "" : options);
-        long most = JvmSizes.most(options == null ? "" : options);
+        long least = JvmSizes.initialHeap(options == null ? "" : options);
+        long most = JvmSizes.maxHeap(options == null ? "" : options);
         if (most < 0 || least < 0) {
             if (server.isOpenSearch() ? server.hasJvmOptions() : !memory.isEmpty()) {
                 // Elasticsearch then uses half of the limit. Source: Elastic documentation, heap size settings.
                 return;
             }
             server.report(
-                    server.as(UNSET),
+                    server.variantOf(UNSET),
                     "env " + name,
                     options == null ? name + " is not set" : "'" + options + "' does not set both -Xms and -Xmx",
                     "set both to half of the memory");
         } else if (most < least || (most > least && server.enforcesBootstrapChecks())) {
             // The JVM itself refuses an initial heap above the maximum.
             server.report(
-                    server.stopped(UNEVEN),
+                    server.fatalVariantOf(UNEVEN),
                     "env " + name,
                     "-Xms is " + least + " bytes and -Xmx " + most,
                     "set both to the same size");
@@ -69,8 +69,8 @@ final class HeapCheck implements Check {
                 && !server.set().document().isReported(ElasticsearchRules.HEAP_OVER_HALF)) {
             server.report(
                     most >= limit
-                            ? server.stopped(ElasticsearchRules.HEAP_OVER_HALF)
-                            : server.as(ElasticsearchRules.HEAP_OVER_HALF),
+                            ? server.fatalVariantOf(ElasticsearchRules.HEAP_OVER_HALF)
+                            : server.variantOf(ElasticsearchRules.HEAP_OVER_HALF),
                     "env " + name,
                     "the heap is " + Heap.of(most).mebibytes() + " MiB and the memory " + memory,
                     "use half of the memory, at most 31 GiB");

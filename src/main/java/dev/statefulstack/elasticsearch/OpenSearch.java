@@ -1,7 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
@@ -15,10 +15,10 @@ import java.util.List;
 public final class OpenSearch {
     /** Loaded on first use. */
     private static final class Rules {
-        static final List<Check> ALL;
+        static final List<ManifestCheck> ALL;
 
         static {
-            List<Check> all = new ArrayList<>(Elasticsearch.rules());
+            List<ManifestCheck> all = new ArrayList<>(Elasticsearch.rules());
             all.add(new OpenSearchCheck());
             ALL = List.copyOf(all);
         }
@@ -31,21 +31,21 @@ public final class OpenSearch {
             .readiness(new ServerFacts.Readiness(List.of("_cluster/health"), ""))
             .variables(ServerFacts.Variables.of("", true))
             .data(Product.OPENSEARCH.data(), "path.data")
-            .endings(
+            .fatalMessages(
                     // opensearch-project/security SecuritySettingsConfigurer.updateAdminPassword.
-                    new Ending(
+                    new FatalMessage(
                             "No custom admin password found",
                             "set OPENSEARCH_INITIAL_ADMIN_PASSWORD to a strong password from a Secret. This also installs"
                                     + " demo certificates, whose private keys are public: in production, mount your own and"
                                     + " set DISABLE_INSTALL_DEMO_CONFIG=true"))
             .check(new ForProduct(OpenSearch::isMember, () -> Rules.ALL))
-            .questions((set, pod) -> new ElasticsearchDiagnosis(Product.OPENSEARCH).questions(set))
+            .healthChecks((set, pod) -> new ElasticsearchDiagnosis(Product.OPENSEARCH).questions(set))
             .changes(new ElasticsearchChange(Product.OPENSEARCH));
 
     private OpenSearch() {}
 
     private static boolean isMember(MapNode container) {
         ImageReference image = Workload.image(container);
-        return image != null && Product.OPENSEARCH.isNamedLikeIt(image) && !image.isBitnami();
+        return image != null && Product.OPENSEARCH.hasImageName(image) && !image.isBitnami();
     }
 }

@@ -1,12 +1,12 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.Version;
 
 /** Checks OpenSearch's security. Its image installs a demo configuration unless that is disabled. */
-final class OpenSearchCheck implements Check {
+final class OpenSearchCheck implements ManifestCheck {
     private static final String SOURCE = "opensearch-project/opensearch-build opensearch-docker-entrypoint-2.x.sh;"
             + " opensearch-project/security tools/democonfig/SecuritySettingsConfigurer.java";
 
@@ -28,13 +28,13 @@ final class OpenSearchCheck implements Check {
     private static final String WITHOUT_DEMO = "DISABLE_INSTALL_DEMO_CONFIG";
 
     /** The first version without a default admin password. */
-    private static final Version ASKS = Version.of(2, 12, 0);
+    private static final Version REQUIRES_PASSWORD_SINCE = Version.of(2, 12, 0);
 
     @Override
     public void check(Inventory all) {
         for (Server server : Server.in(all.documents())) {
             // The installer skips a configuration file that already has security settings.
-            if (server.hasPassword() && !server.isUnseen(WITHOUT_DEMO) && !server.mayHaveInFile("plugins")) {
+            if (server.requiresAuthentication() && !server.mayBeSetElsewhere(WITHOUT_DEMO) && !server.mayHaveInFile("plugins")) {
                 check(server);
             }
         }
@@ -60,7 +60,7 @@ final class OpenSearchCheck implements Check {
                         + server.product().file() + " and set " + WITHOUT_DEMO
                         + " to true; or set DISABLE_SECURITY_PLUGIN to true if only trusted pods can reach the cluster");
         Version version = server.version();
-        if (version != null && version.isAtLeast(ASKS) && !server.has(PASSWORD) && !server.isUnseen(PASSWORD)) {
+        if (version != null && version.isAtLeast(REQUIRES_PASSWORD_SINCE) && !server.has(PASSWORD) && !server.mayBeSetElsewhere(PASSWORD)) {
             server.report(MISSING, "env " + PASSWORD, PASSWORD + " is not set", "set it from a Secret");
         }
     }

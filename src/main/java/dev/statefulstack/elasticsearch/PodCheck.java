@@ -1,7 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -11,11 +11,11 @@ import dev.statefulstack.tree.Node;
 import java.util.List;
 
 /** Checks the pod's sysctls, volumes and probes. */
-final class PodCheck implements Check {
-    /** The sysctl that limits a process's memory maps. {@link #LEAST_MAPS} is the minimum that the server starts with. */
-    static final String MAPS = "vm.max_map_count";
+final class PodCheck implements ManifestCheck {
+    /** The sysctl that limits a process's memory maps. {@link #REQUIRED_MAP_COUNT} is the minimum that the server starts with. */
+    static final String MAX_MAP_COUNT = "vm.max_map_count";
 
-    static final int LEAST_MAPS = 262144;
+    static final int REQUIRED_MAP_COUNT = 262144;
 
     private static final Rule MAP_COUNT = Rule.info(
                     "es-max-map-count",
@@ -66,7 +66,7 @@ final class PodCheck implements Check {
             "elastic/helm-charts pull request 542");
 
     /** Volume types that are deleted with their pod, or are read-only. */
-    private static final List<String> PASSING =
+    private static final List<String> EPHEMERAL_VOLUMES =
             List.of("emptyDir", "ephemeral", "configMap", "secret", "projected", "downwardAPI");
 
     private static final List<String> PROBES = List.of("startupProbe", "readinessProbe", "livenessProbe");
@@ -88,7 +88,7 @@ final class PodCheck implements Check {
     /** Whether memory mapping is enabled, and no init container sets the sysctl. */
     static boolean needsPreparedNodes(Server server) {
         for (MapNode init : server.set().initContainers()) {
-            if (Nodes.holds(init, MAPS)) {
+            if (Nodes.contains(init, MAX_MAP_COUNT)) {
                 return false;
             }
         }
@@ -97,12 +97,12 @@ final class PodCheck implements Check {
 
     private static void memoryMap(Server server) {
         for (MapNode init : server.set().initContainers()) {
-            if (Nodes.holds(init, MAPS)) {
+            if (Nodes.contains(init, MAX_MAP_COUNT)) {
                 if (!Nodes.text(init, "securityContext", "privileged").equals("true")
                         || !isRoot(server, init)
                         || isNonRoot(server, init)) {
                     server.reportSet(
-                            server.as(INIT_ROOT),
+                            server.variantOf(INIT_ROOT),
                             Workload.containerName(init) + " securityContext",
                             "the init container sets vm.max_map_count without being privileged and root",
                             "set privileged: true, runAsUser: 0 and runAsNonRoot: false, which the restricted and baseline"
@@ -112,7 +112,7 @@ final class PodCheck implements Check {
         }
         if (needsPreparedNodes(server)) {
             server.report(
-                    server.as(MAP_COUNT),
+                    server.variantOf(MAP_COUNT),
                     "env node.store.allow_mmap",
                     "memory mapping is enabled, so the Kubernetes nodes need a higher vm.max_map_count",
                     "set vm.max_map_count=1048576 on the Kubernetes nodes, or node.store.allow_mmap to false");
@@ -133,9 +133,9 @@ final class PodCheck implements Check {
     }
 
     private static void ownership(Server server) {
-        if (server.lacksGroup()) {
+        if (server.lacksFsGroup()) {
             server.reportSet(
-                    server.as(FS_GROUP),
+                    server.variantOf(FS_GROUP),
                     "spec.template.spec.securityContext",
                     "the pod has no fsGroup",
                     "set fsGroup: " + ElasticsearchImage.USER);
@@ -151,8 +151,8 @@ final class PodCheck implements Check {
 
     /** A persistent volume at the wrong path is a different mistake, so any persistent mount passes here. */
     private static void disk(Server server) {
-        if (!server.isMaster()
-                || server.isAlone()
+        if (!server.isMasterEligible()
+                || server.isSingleNode()
                 || server.replicas() < 2
                 // The configuration file may remove the master role.
                 || (!server.has("node.roles") && server.mayHaveInFile("roles", "master"))
@@ -161,7 +161,7 @@ final class PodCheck implements Check {
         }
         for (MapNode volume : server.set().volumes()) {
             boolean passes = false;
-            for (String kind : PASSING) {
+            for (String kind : EPHEMERAL_VOLUMES) {
                 passes |= volume.get(kind) != null;
             }
             if (!passes
@@ -171,7 +171,7 @@ final class PodCheck implements Check {
             }
         }
         server.reportSet(
-                server.as(NO_VOLUME),
+                server.variantOf(NO_VOLUME),
                 "spec",
                 server.replicas() + " " + server.product().master() + "s keep the cluster state on ephemeral storage",
                 "add a volumeClaimTemplate, and mount it at " + server.product().data());
@@ -183,20 +183,20 @@ final class PodCheck implements Check {
             return;
         }
         if (name.equals("livenessProbe")) {
-            server.report(server.as(LIVENESS), name, "the container has a livenessProbe", "remove it");
+            server.report(server.variantOf(LIVENESS), name, "the container has a livenessProbe", "remove it");
         }
-        if (server.asksCluster(probe)) {
+        if (server.checksClusterHealth(probe)) {
             server.report(
-                    server.as(GREEN),
+                    server.variantOf(GREEN),
                     name,
                     "the probe checks the health of the whole cluster",
                     server.product().probe());
         }
         String port = Nodes.text(probe, "httpGet", "port");
         boolean http = port.equals("http") || port.equals("https") || port.equals("9200");
-        if (http && server.refusesStrangers(probe)) {
+        if (http && server.rejectsUnauthenticated(probe)) {
             server.report(
-                    server.as(HTTP_PROBE),
+                    server.variantOf(HTTP_PROBE),
                     name,
                     "the probe requests the port " + port + " without credentials",
                     server.product().probe());
@@ -229,7 +229,7 @@ final class PodCheck implements Check {
 
     private static void shadows(Server server, String what) {
         server.report(
-                server.as(CONFIG_MOUNT),
+                server.variantOf(CONFIG_MOUNT),
                 "volumeMounts",
                 what,
                 "mount an emptyDir there, into which an init container copies the image's files; mount further files or"

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param image the last segment of its image name, and the name of its directory, files and tools
  * @param master its term for a master-eligible node
  * @param masterRoles the names of that role in {@code node.roles}, the current one first
- * @param founders the settings that list the initial master nodes, the current one first
+ * @param initialMastersSettings the settings that list the initial master nodes, the current one first
  * @param javaOptions the environment variable for JVM options
  * @param ignoredOptions similar variables that the image ignores
  * @param admin the built-in administrator
@@ -34,7 +34,7 @@ record Product(
         String image,
         String master,
         List<String> masterRoles,
-        List<String> founders,
+        List<String> initialMastersSettings,
         String javaOptions,
         List<String> ignoredOptions,
         String admin,
@@ -67,8 +67,8 @@ record Product(
             "admin",
             "use a TCP probe on the port 9200",
             Releases.of("opensearchproject/opensearch:%s", "opensearch", "1.0")
-                    .way("1.0", "2.0")
-                    .way("2.19", "3.0"));
+                    .upgradePath("1.0", "2.0")
+                    .upgradePath("2.19", "3.0"));
 
     /** The rules whose explanation differs for OpenSearch, by id. */
     private static final Map<String, String> REASONS = new TreeMap<>();
@@ -95,21 +95,21 @@ record Product(
     /** The product that a container runs; null if it runs neither. */
     static @Nullable Product of(MapNode container) {
         ImageReference image = Workload.image(container);
-        if (image != null && OPENSEARCH.isNamedLikeIt(image)) {
+        if (image != null && OPENSEARCH.hasImageName(image)) {
             return OPENSEARCH;
         }
         boolean named = Nodes.text(container, "name").equals(ELASTICSEARCH.image);
-        return named || (image != null && ELASTICSEARCH.isNamedLikeIt(image)) ? ELASTICSEARCH : null;
+        return named || (image != null && ELASTICSEARCH.hasImageName(image)) ? ELASTICSEARCH : null;
     }
 
-    boolean isNamedLikeIt(ImageReference reference) {
+    boolean hasImageName(ImageReference reference) {
         return reference.lastSegment().equals(image);
     }
 
     /** The version in the tag of an official image; null if there is none. */
     @Nullable
     Version version(ImageReference reference) {
-        return isNamedLikeIt(reference) && !reference.isBitnami() ? reference.version() : null;
+        return hasImageName(reference) && !reference.isBitnami() ? reference.version() : null;
     }
 
     /** The data directory of the official image. */
@@ -144,14 +144,14 @@ record Product(
         return new Rule(
                 rule.id(),
                 severity,
-                why == null ? inOwnWords(rule.why()) : why,
+                why == null ? inProductTerms(rule.why()) : why,
                 rule.source(),
                 true,
                 "",
                 rule.replaced());
     }
 
-    private String inOwnWords(String why) {
+    private String inProductTerms(String why) {
         return why.replace("master not discovered", "cluster-manager not discovered")
                 .replace("master-eligible", "cluster-manager-eligible")
                 .replace("master", master)

@@ -58,12 +58,12 @@ final class Server extends ServerBase {
     }
 
     /** The product's variant of a rule, for a mistake that may stay harmless for a long time. */
-    Rule as(Rule rule) {
+    Rule variantOf(Rule rule) {
         return product.rule(rule, false);
     }
 
     /** The product's variant of a rule, for a mistake that prevents the server or a new cluster from starting. */
-    Rule stopped(Rule rule) {
+    Rule fatalVariantOf(Rule rule) {
         return product.rule(rule, true);
     }
 
@@ -79,12 +79,12 @@ final class Server extends ServerBase {
     }
 
     /** Whether the server certainly rejects the probe, because the probe has no credentials. */
-    boolean refusesStrangers(Node probe) {
-        if (Nodes.holds(probe, "Authorization")) {
+    boolean rejectsUnauthenticated(Node probe) {
+        if (Nodes.contains(probe, "Authorization")) {
             return false;
         }
         return isOpenSearch()
-                ? hasPassword() && !file.equals(UNSEEN) && !Nodes.holds(probe, "_plugins/_security/health")
+                ? requiresAuthentication() && !file.equals(UNSEEN) && !Nodes.contains(probe, "_plugins/_security/health")
                 : !is("xpack.security.enabled", "false");
     }
 
@@ -160,13 +160,13 @@ final class Server extends ServerBase {
     }
 
     /** The name that these manifests use for the initial master nodes setting; the current name if it is not set. */
-    String founders() {
-        for (String name : product.founders()) {
+    String initialMastersSetting() {
+        for (String name : product.initialMastersSettings()) {
             if (has(name)) {
                 return name;
             }
         }
-        return product.founders().get(0);
+        return product.initialMastersSettings().get(0);
     }
 
     /** Whether no seed hosts are configured. OpenSearch still reads the older Zen setting. */
@@ -181,7 +181,7 @@ final class Server extends ServerBase {
     /** Whether the node becomes ready only together with others, because its probe fails without an elected master. */
     boolean waitsForOthers() {
         for (String probe : List.of("startupProbe", "readinessProbe")) {
-            if (container().get(probe) instanceof MapNode map && asksCluster(map)) {
+            if (container().get(probe) instanceof MapNode map && checksClusterHealth(map)) {
                 return true;
             }
         }
@@ -189,9 +189,9 @@ final class Server extends ServerBase {
     }
 
     /** Whether the probe checks the health of the whole cluster, as opposed to the node's local state. */
-    boolean asksCluster(Node probe) {
-        return Nodes.holds(probe, "wait_for_status")
-                || (Nodes.holds(probe, "_cluster/health") && !(isOpenSearch() && Nodes.holds(probe, "local=true")));
+    boolean checksClusterHealth(Node probe) {
+        return Nodes.contains(probe, "wait_for_status")
+                || (Nodes.contains(probe, "_cluster/health") && !(isOpenSearch() && Nodes.contains(probe, "local=true")));
     }
 
     /** The value of a variable; null if it comes from {@code valueFrom}. */
@@ -213,7 +213,7 @@ final class Server extends ServerBase {
         return value.equals(value(setting));
     }
 
-    boolean isAlone() {
+    boolean isSingleNode() {
         return is("discovery.type", "single-node");
     }
 
@@ -247,7 +247,7 @@ final class Server extends ServerBase {
         return is("xpack.security.transport.ssl.enabled", "true")
                 || (isSecuredByBitnami()
                         ? !isYes(product.bitnami("SKIP_TRANSPORT_TLS"))
-                        : isOpenSearch() && hasPassword());
+                        : isOpenSearch() && requiresAuthentication());
     }
 
     /** Whether clients connect by https. */
@@ -255,11 +255,11 @@ final class Server extends ServerBase {
         return is("xpack.security.http.ssl.enabled", "true")
                 || (isSecuredByBitnami()
                         ? isYes(product.bitnami("ENABLE_REST_TLS"))
-                        : isOpenSearch() && hasPassword() && !is("plugins.security.ssl.http.enabled", "false"));
+                        : isOpenSearch() && requiresAuthentication() && !is("plugins.security.ssl.http.enabled", "false"));
     }
 
     /** Whether clients must authenticate. Security is enabled by default, except in Bitnami's image. */
-    boolean hasPassword() {
+    boolean requiresAuthentication() {
         if (isSecuredByBitnami()) {
             return true;
         }
@@ -285,7 +285,7 @@ final class Server extends ServerBase {
     }
 
     /** Whether the node is master-eligible. Up to version 7, each role is a separate setting. */
-    boolean isMaster() {
+    boolean isMasterEligible() {
         String roles = value(ROLES);
         return roles == null ? !is("node.master", "false") : hasMasterRole(roles);
     }

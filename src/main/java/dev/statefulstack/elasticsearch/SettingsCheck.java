@@ -2,7 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the server accepts and applies all its settings. */
-final class SettingsCheck implements Check {
+final class SettingsCheck implements ManifestCheck {
     private static final Rule ROLES = Rule.error(
             "es-roles-empty-string",
             "the server does not start; a coordinating-only node needs an empty list",
@@ -96,7 +96,7 @@ final class SettingsCheck implements Check {
     private static void variable(Server server, String name, MapNode variable) {
         if (server.product().ignoredOptions().contains(name)) {
             server.report(
-                    server.as(JAVA_OPTS),
+                    server.variantOf(JAVA_OPTS),
                     "env " + name,
                     name + " has no effect",
                     name.equals("JAVA_HOME")
@@ -125,7 +125,7 @@ final class SettingsCheck implements Check {
         if (value.isEmpty()) {
             if (name.equals("node.roles")) {
                 server.report(
-                        server.as(ROLES),
+                        server.variantOf(ROLES),
                         place,
                         name + " is empty",
                         "write node.roles: [] into a file that is mounted at "
@@ -134,15 +134,15 @@ final class SettingsCheck implements Check {
             }
         } else if (name.endsWith("minimum_master_nodes") && version != null && version.isAtLeast(WITHOUT_ZEN)) {
             server.report(
-                    server.stopped(ElasticsearchRules.ZEN), place, "OpenSearch has no setting " + name, "remove it");
-        } else if (ElasticsearchConfig.isOfIndices(name)) {
+                    server.fatalVariantOf(ElasticsearchRules.ZEN), place, "OpenSearch has no setting " + name, "remove it");
+        } else if (ElasticsearchConfig.isIndexSetting(name)) {
             server.report(
-                    server.stopped(ElasticsearchRules.OF_INDICES),
+                    server.fatalVariantOf(ElasticsearchRules.INDEX_SETTING),
                     place,
                     name + " is an index setting",
                     "remove it, and put it in an index template once the cluster is running");
         } else if (ElasticsearchConfig.locksMemory(name, value) && server.enforcesBootstrapChecks()) {
-            server.report(server.as(ElasticsearchRules.MEMORY_LOCK), place, name + " is " + value, "remove it");
+            server.report(server.variantOf(ElasticsearchRules.MEMORY_LOCK), place, name + " is " + value, "remove it");
         }
     }
 
@@ -160,7 +160,7 @@ final class SettingsCheck implements Check {
         if (value == null) {
             return;
         }
-        if (ElasticsearchConfig.isNothing(value)) {
+        if (ElasticsearchConfig.isYamlNull(value)) {
             boolean roles = key.equals("node.roles");
             server.report(
                     roles ? ROLES : ElasticsearchRules.EMPTY,
@@ -172,11 +172,11 @@ final class SettingsCheck implements Check {
         }
     }
 
-    /** Checks a setting in third-party manifests. For stacks, {@link ConfigChecks} checks the options instead. */
+    /** Checks a setting in third-party manifests. For stacks, {@link ConfigValidator} checks the options instead. */
     private static void known(Server server, String name, String key, @Nullable String value) {
-        if (ElasticsearchConfig.isOfIndices(key)) {
+        if (ElasticsearchConfig.isIndexSetting(key)) {
             server.reportEnv(
-                    ElasticsearchRules.OF_INDICES,
+                    ElasticsearchRules.INDEX_SETTING,
                     name,
                     name + " is an index setting",
                     "remove it, and put it in an index template once the cluster is running");

@@ -4,7 +4,7 @@ import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Member;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Settings;
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * cluster/coordination/ClusterBootstrapService.java.
  *
  * @param sets masters first
- * @param alone whether the stack runs with {@code discovery.type=single-node}
+ * @param singleNode whether the stack runs with {@code discovery.type=single-node}
  */
-record Topology(List<NodeSet> sets, boolean alone) {
+record Topology(List<NodeSet> sets, boolean singleNode) {
     private static final String MASTER = "master";
     private static final String DATA = "data";
     private static final List<String> DATA_ROLES = List.of("data", "ingest");
@@ -49,7 +49,7 @@ record Topology(List<NodeSet> sets, boolean alone) {
             NodeSet all = data(settings, settings.release() == null ? "" : MASTER, null);
             return new Topology(List.of(all), isSingleNode(settings));
         }
-        List<String> roles = said(settings, ElasticsearchOptions.DATA_ROLES, DATA_ROLES);
+        List<String> roles = optionOr(settings, ElasticsearchOptions.DATA_ROLES, DATA_ROLES);
         return new Topology(List.of(masters(settings, masters), data(settings, DATA, roles)), false);
     }
 
@@ -71,7 +71,7 @@ record Topology(List<NodeSet> sets, boolean alone) {
     }
 
     /** The initial master nodes. */
-    List<Member> founders(Settings settings) {
+    List<Member> initialMasters(Settings settings) {
         Identity masters = masterSet().identity();
         Integer count = settings.options().find(ElasticsearchOptions.FOUNDING_REPLICAS);
         Identity founders = new Identity(
@@ -85,13 +85,13 @@ record Topology(List<NodeSet> sets, boolean alone) {
 
     private static NodeSet masters(Settings settings, int count) {
         Storage.Claim claim = settings.claim("data", ElasticsearchImage.DATA);
-        ElasticsearchOptions.Disk disk = said(settings, ElasticsearchOptions.MASTER_STORAGE, MASTER_DISK);
+        ElasticsearchOptions.Disk disk = optionOr(settings, ElasticsearchOptions.MASTER_STORAGE, MASTER_DISK);
         String storageClass = disk.storageClass() == null ? claim.storageClass() : disk.storageClass();
-        String memory = said(settings, ElasticsearchOptions.MASTER_MEMORY, "2Gi");
+        String memory = optionOr(settings, ElasticsearchOptions.MASTER_MEMORY, "2Gi");
         return new NodeSet(
                 identity(settings, MASTER, count),
                 List.of(MASTER),
-                new Resources(said(settings, ElasticsearchOptions.MASTER_CPU, "500m"), null, memory),
+                new Resources(optionOr(settings, ElasticsearchOptions.MASTER_CPU, "500m"), null, memory),
                 new Storage.Claim(claim.name(), claim.mountPath(), disk.size(), storageClass),
                 Heap.ofMemory(bytes(memory)));
     }
@@ -111,11 +111,11 @@ record Topology(List<NodeSet> sets, boolean alone) {
     private static Identity identity(Settings settings, String part, int replicas) {
         String set = part.isEmpty() ? settings.name() : settings.name() + "-" + part;
         // Bitnami's chart selects by the bare component name.
-        Role role = Role.component(settings.release() == null ? set : part);
+        PodRole role = PodRole.component(settings.release() == null ? set : part);
         return new Identity(set, role, Identity.headless(set), replicas, settings.firstOrdinal());
     }
 
-    private static <T> T said(Settings settings, Option<T> option, T otherwise) {
+    private static <T> T optionOr(Settings settings, Option<T> option, T otherwise) {
         T value = settings.options().find(option);
         return value == null ? otherwise : value;
     }

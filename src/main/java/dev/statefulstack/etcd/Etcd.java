@@ -2,8 +2,8 @@ package dev.statefulstack.etcd;
 
 import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Actions;
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Operation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.RunningNotes;
@@ -26,9 +26,9 @@ public final class Etcd {
     /** Source of the upgrade paths: etcd-io/website upgrades/upgrade_3_5, upgrade_3_6 and upgrade_3_7. */
     private static final Releases RELEASES = Releases.of("quay.io/coreos/etcd:v%s", "etcd", "3.6")
             .series("3.6.17", "")
-            .way("3.4", "3.5")
-            .way("3.5.32", "3.6")
-            .way("3.6.11", "3.7");
+            .upgradePath("3.4", "3.5")
+            .upgradePath("3.5.32", "3.6")
+            .upgradePath("3.6.11", "3.7");
 
     /** The image has neither a shell nor tar, so a snapshot file could not be copied out of the pod. */
     private static final String SNAPSHOT =
@@ -50,10 +50,10 @@ public final class Etcd {
 
     public static final SystemSpec SPEC = SystemSpec.of("etcd")
             // etcd-io/website op-guide/runtime-configuration, downgrades/downgrade_3_6.
-            .growing(Etcd::grow)
-            .shrinking(Etcd::shrink)
+            .scaleUp(Etcd::grow)
+            .scaleDown(Etcd::shrink)
             .upgrading(SNAPSHOT, "")
-            .downgrading(Etcd::goBack)
+            .downgrading(Etcd::downgrade)
             .health(Etcd::health)
             .releases(RELEASES)
             // The other members keep the initial peer URL, even if the flag changes later.
@@ -67,8 +67,8 @@ public final class Etcd {
                     false))
             .readiness(new ServerFacts.Readiness(List.of("etcdctl endpoint health"), "/health"))
             // etcdctl member remove times out without a quorum.
-            .endings(
-                    new Ending(
+            .fatalMessages(
+                    new FatalMessage(
                                     DATA_GONE,
                                     "this member has lost its data, but is still in the cluster's member list",
                                     "etcdctl",
@@ -79,7 +79,7 @@ public final class Etcd {
                                     + " etcdctl member add, and delete the pod and its PVC")
                             .when(RunningNotes::isRunning),
                     // etcd-io/etcd server/etcdserver/api/membership/cluster.go ValidateClusterAndAssignIDs.
-                    new Ending(
+                    new FatalMessage(
                             "member count is unequal",
                             "--initial-cluster must list exactly the cluster's members. Add this one"
                                     + " with etcdctl member add <pod> --peer-urls=<its address>, one member at a"
@@ -87,11 +87,11 @@ public final class Etcd {
                             "etcdctl",
                             "member",
                             "list"),
-                    new Ending(DAMAGED, "this member's data files are corrupt", "etcdctl", "member", "list")
+                    new FatalMessage(DAMAGED, "this member's data files are corrupt", "etcdctl", "member", "list")
                             .destructive("{copy} has the data: use etcdctl member remove and member add for {pod}, set"
                                     + " --initial-cluster-state=existing, and delete the pod and its PVC")
                             .when(RunningNotes::isRunning))
-            .questions(EtcdHealth::questions)
+            .healthChecks(EtcdHealth::questions)
             .logMessages(EtcdHealth.logMessages())
             .recovery(EtcdRecovery::commands)
             .onceRunning(EtcdRecovery::note)
@@ -152,7 +152,7 @@ public final class Etcd {
                 .withoutVolumes(set);
     }
 
-    private static Remedy goBack(StatefulSetPair set) {
+    private static Remedy downgrade(StatefulSetPair set) {
         Server now = SPEC.servers(set.after()).get(0);
         ImageReference image = ImageReference.parse(now.text("image"));
         Version version = image == null ? null : image.version();
@@ -180,8 +180,8 @@ public final class Etcd {
     }
 
     /** With TLS, etcdctl has no client certificate, so its "unhealthy" is meaningless. */
-    private static Health health(Server server) {
-        return new Health(
+    private static HealthCheck health(Server server) {
+        return new HealthCheck(
                 server.text("name"),
                 List.of("etcdctl", "endpoint", "health"),
                 hasTls(server) ? "is healthy" : "is (un)?healthy",

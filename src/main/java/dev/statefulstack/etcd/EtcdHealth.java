@@ -1,7 +1,7 @@
 package dev.statefulstack.etcd;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.manifest.Workload;
@@ -67,20 +67,20 @@ final class EtcdHealth {
     }
 
     /** Hashing reads the whole database, so only one pod compares hashes. Skips TLS, for which etcdctl has no certificate. */
-    static List<Health> questions(Workload set, String pod) {
-        List<Health> questions = new ArrayList<>();
+    static List<HealthCheck> questions(Workload set, String pod) {
+        List<HealthCheck> questions = new ArrayList<>();
         for (Server server : Etcd.SPEC.servers(set)) {
             if (Etcd.hasTls(server)) {
                 continue;
             }
             String container = server.text("name");
-            questions.add(Health.of(
+            questions.add(HealthCheck.of(
                     container,
                     List.of("etcdctl", "endpoint", "status", "--write-out=json"),
                     "\"Status\"",
                     EtcdHealth::status));
             if (set.replicas() > 1 && pod.equals(set.firstPod())) {
-                questions.add(Health.of(
+                questions.add(HealthCheck.of(
                         container,
                         List.of("etcdctl", "endpoint", "hashkv", "--cluster", "--write-out=json"),
                         "\"HashKV\"",

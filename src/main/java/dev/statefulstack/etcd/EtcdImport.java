@@ -12,12 +12,12 @@ public final class EtcdImport extends ImportBase<EtcdStack> {
                 EtcdStack::named,
                 EtcdStack::takesOver,
                 "ETCD_(?!(HEARTBEAT|ELECTION|SNAPSHOT_COUNT|MAX)).*",
-                Word.plain("--initial-cluster-state", "bootstrapped"),
-                Word.of("--quota-backend-bytes", "quota"),
-                Word.of("ETCD_QUOTA_BACKEND_BYTES", "quota").inChart("0"),
-                new Word("ETCD_INITIAL_CLUSTER_STATE", "", EtcdImport::state),
-                new Word("--auto-compaction-retention", "", EtcdImport::history),
-                new Word("ETCD_AUTO_COMPACTION_RETENTION", "0", EtcdImport::history));
+                OptionMapping.plain("--initial-cluster-state", "bootstrapped"),
+                OptionMapping.of("--quota-backend-bytes", "quota"),
+                OptionMapping.of("ETCD_QUOTA_BACKEND_BYTES", "quota").inChart("0"),
+                new OptionMapping("ETCD_INITIAL_CLUSTER_STATE", "", EtcdImport::state),
+                new OptionMapping("--auto-compaction-retention", "", EtcdImport::history),
+                new OptionMapping("ETCD_AUTO_COMPACTION_RETENTION", "0", EtcdImport::history));
     }
 
     private static void state(Member member, Calls calls, String value) {

@@ -60,7 +60,7 @@ final class EtcdRecovery {
     private static String setExisting(Workload set, Server server) {
         String name = "statefulset/" + set.name();
         Nodes.Argument flag = Nodes.argument(server.container(), STATE);
-        if (flag == null && Nodes.holds(server.container(), STATE)) {
+        if (flag == null && Nodes.contains(server.container(), STATE)) {
             return Kubectl.call(set.document(), "edit", name) + " # set " + STATE + "=existing in its script";
         }
         if (flag == null) {

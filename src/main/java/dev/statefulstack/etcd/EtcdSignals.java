@@ -56,7 +56,7 @@ final class EtcdSignals {
                             + "(rate(etcd_disk_backend_commit_duration_seconds_bucket{$own}[$__rate_interval])))"),
             Panel.ofPods(
                     "Quota used",
-                    Unit.SHARE,
+                    Unit.RATIO,
                     "etcd_mvcc_db_total_size_in_bytes{$own} / etcd_server_quota_backend_bytes{$own}"),
             Panel.ofPods(
                     "Bytes to clients",

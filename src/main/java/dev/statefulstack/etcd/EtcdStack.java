@@ -41,13 +41,13 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
 
     private static final Option<String> QUOTA_SIZE = Option.of("quota");
     private static final Option<String> HISTORY = Option.of("history");
-    private static final Option<Boolean> FOUNDED = Option.of("bootstrapped");
+    private static final Option<Boolean> BOOTSTRAPPED = Option.of("bootstrapped");
 
     /** etcd warns at startup about a larger quota. Source: etcd documentation, system limits: storage size limit. */
-    private static final long LARGEST = 8L << 30;
+    private static final long MAX_QUOTA = 8L << 30;
 
     private EtcdStack(Options options) {
-        super(Etcd.SPEC, isTakenOver(options) ? options.withDefault(FOUNDED, true) : options);
+        super(Etcd.SPEC, isTakenOver(options) ? options.withDefault(BOOTSTRAPPED, true) : options);
     }
 
     /** Creates an etcd stack. Its client Service and StatefulSet are also called {@code name}. */
@@ -81,13 +81,13 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
      * joins it instead of starting a new one. Add it after the first apply; it causes one rolling restart.
      */
     public EtcdStack bootstrapped() {
-        return record(FOUNDED, true);
+        return record(BOOTSTRAPPED, true);
     }
 
     /** @deprecated use {@link #bootstrapped()}, which generates the same manifests */
     @Deprecated
     public EtcdStack founded() {
-        return record(FOUNDED.called("founded"), true);
+        return record(BOOTSTRAPPED.called("founded"), true);
     }
 
     /**
@@ -107,7 +107,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
 
     @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
-        return shape.size("256Mi").reset(QUOTA_SIZE).set(FOUNDED, false);
+        return shape.size("256Mi").reset(QUOTA_SIZE).set(BOOTSTRAPPED, false);
     }
 
     @Override
@@ -138,7 +138,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                     AmountRules.ILLEGAL,
                     setting,
                     "'" + text + "' is not a positive, whole number of bytes",
-                    AmountRules.mend(text, "4Gi")));
+                    AmountRules.sizeFix(text, "4Gi")));
         } else if (volume != null && quota > volume / 2) {
             report.add(settings.finding(
                     QUOTA,
@@ -151,8 +151,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
     private static long quota(Settings settings) {
         String explicit = settings.options().find(QUOTA_SIZE);
         Long bytes = Quantities.parseBytes(explicit == null ? settings.storageSize() : explicit);
-        long size = bytes == null ? LARGEST : bytes;
-        return explicit == null ? Math.min(LARGEST, size / 2) : size;
+        long size = bytes == null ? MAX_QUOTA : bytes;
+        return explicit == null ? Math.min(MAX_QUOTA, size / 2) : size;
     }
 
     @Override
@@ -172,8 +172,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                 .arg("--initial-advertise-peer-urls=", Peers.self("http://{host}:{port:etcd-server}"))
                 .arg("--advertise-client-urls=", Peers.self("http://{host}:{port:etcd-client}"))
                 .arg("--initial-cluster=", Peers.all("{name}=http://{host}:{port:etcd-server}"))
-                .arg("--initial-cluster-state=" + (Boolean.TRUE.equals(settings.options().find(FOUNDED)) ? "existing" : "new"))
-                .arg("--initial-cluster-token=" + settings.site().namespace() + "-" + settings.name())
+                .arg("--initial-cluster-state=" + (Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED)) ? "existing" : "new"))
+                .arg("--initial-cluster-token=" + settings.target().namespace() + "-" + settings.name())
                 .arg("--listen-metrics-urls=", Peers.self("http://0.0.0.0:{port:etcd-metrics}"))
                 .arg("--quota-backend-bytes=" + quota(settings))
                 .arg("--auto-compaction-mode=periodic")

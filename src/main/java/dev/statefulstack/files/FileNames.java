@@ -19,14 +19,14 @@ import java.util.Objects;
  */
 public final class FileNames {
     /** The replacement character for a byte that cannot be decoded. */
-    private static final char LOST = '\uFFFD';
+    private static final char REPLACEMENT = '\uFFFD';
 
     private FileNames() {}
 
     /** The path as a string, with its non-ASCII characters. */
     public static String text(Path path) {
         String text = path.toString();
-        if (text.indexOf(LOST) < 0) {
+        if (text.indexOf(REPLACEMENT) < 0) {
             return text;
         }
         String whole = path.toUri().getPath();
@@ -48,7 +48,7 @@ public final class FileNames {
      * @throws InvalidPathException if there is no such path
      */
     public static Path path(String name) {
-        if (name.indexOf(LOST) < 0) {
+        if (name.indexOf(REPLACEMENT) < 0) {
             try {
                 return Path.of(name);
             } catch (InvalidPathException e) {
@@ -59,8 +59,8 @@ public final class FileNames {
         }
         Path path = Path.of(name.startsWith("/") ? "/" : "");
         for (String part : name.split("/", -1)) {
-            if (part.indexOf(LOST) >= 0) {
-                path = path.resolve(meant(path, part, name));
+            if (part.indexOf(REPLACEMENT) >= 0) {
+                path = path.resolve(onlyMatch(path, part, name));
             } else if (!part.isEmpty()) {
                 path = path.resolve(exact(part));
             }
@@ -76,7 +76,7 @@ public final class FileNames {
         return Objects.requireNonNull(Path.of(URI.create(uri.toString())).getFileName());
     }
 
-    private static Path meant(Path folder, String part, String name) {
+    private static Path onlyMatch(Path folder, String part, String name) {
         List<Path> meant = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(
                 folder, file -> String.valueOf(file.getFileName()).equals(part))) {

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
  * also reads. The mark is not part of the text.
  *
  * @param text the whole content, with U+FFFD for bytes that could not be decoded
- * @param legible the number of characters before the first decoding error
+ * @param validLength the number of characters before the first decoding error
  * @param fault the decoding error; empty if there is none
  * @param fix how to fix that error
  */
-public record FileText(String text, int legible, String fault, String fix) {
+public record FileText(String text, int validLength, String fault, String fix) {
     private static final int GZIP = 0x1F8B;
     private static final int ZIP = 0x504B;
     private static final int BIG_ENDIAN = 0xFEFF;
     private static final int LITTLE_ENDIAN = 0xFFFE;
-    private static final String MARK = "\uFEFF";
+    private static final String BOM = "\uFEFF";
     private static final String SAVE = "save the file as UTF-8";
 
     /** The number of bytes that are searched for the zeros of UTF-16. */
@@ -34,10 +34,10 @@ public record FileText(String text, int legible, String fault, String fix) {
         int first = bytes.length < 4 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
         int second = bytes.length < 4 ? 0 : ((bytes[2] & 0xFF) << 8) | (bytes[3] & 0xFF);
         if (first == GZIP || (first == ZIP && second == 0x0304)) {
-            return illegible("the file is compressed with " + (first == GZIP ? "gzip" : "zip"), "unpack it first");
+            return undecodable("the file is compressed with " + (first == GZIP ? "gzip" : "zip"), "unpack it first");
         }
         if (first == LITTLE_ENDIAN && second == 0) {
-            return illegible("the file is UTF-32", SAVE);
+            return undecodable("the file is UTF-32", SAVE);
         }
         if (first == BIG_ENDIAN || first == LITTLE_ENDIAN) {
             // A broken character becomes U+FFFD, as for kubectl.
@@ -74,11 +74,11 @@ public record FileText(String text, int legible, String fault, String fix) {
     }
 
     private static FileText whole(String text) {
-        String own = text.startsWith(MARK) ? text.substring(1) : text;
+        String own = text.startsWith(BOM) ? text.substring(1) : text;
         return new FileText(own, own.length(), "", "");
     }
 
-    private static FileText illegible(String fault, String fix) {
+    private static FileText undecodable(String fault, String fix) {
         return new FileText("", 0, fault, fix);
     }
 
@@ -98,14 +98,14 @@ public record FileText(String text, int legible, String fault, String fix) {
     /** The line of the decoding error, counted from 1. */
     public int line() {
         return 1
-                + (int) text.substring(0, legible)
+                + (int) text.substring(0, validLength)
                         .chars()
                         .filter(c -> c == '\n')
                         .count();
     }
 
     /** {@code notes.txt:3: the byte FC is not valid UTF-8; save the file as UTF-8}. */
-    public String refusal(String file) {
-        return file + (legible == 0 ? "" : ":" + line()) + ": " + fault + "; " + fix;
+    public String errorMessage(String file) {
+        return file + (validLength == 0 ? "" : ":" + line()) + ": " + fault + "; " + fix;
     }
 }

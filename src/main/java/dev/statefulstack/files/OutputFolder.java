@@ -61,12 +61,12 @@ public final class OutputFolder {
      *
      * @throws IllegalArgumentException if it points outside the folder
      */
-    public void refuseOutside(String name) {
+    public void requireInside(String name) {
         resolve(name);
     }
 
     /** Whether the file exists with exactly these bytes. */
-    public boolean holds(String name, byte[] bytes) throws IOException {
+    public boolean hasContent(String name, byte[] bytes) throws IOException {
         Optional<byte[]> there = read(name);
         return there.isPresent() && Arrays.equals(there.get(), bytes);
     }
@@ -89,7 +89,7 @@ public final class OutputFolder {
             try {
                 // Again in each attempt: a concurrent run removes a directory together with its last draft.
                 Files.createDirectories(parent);
-                refuseLinkOut(parent, name);
+                requireNoLinkOutside(parent, name);
                 if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
                     throw new IOException("it is a folder, so it cannot be written as a file");
                 }
@@ -156,7 +156,7 @@ public final class OutputFolder {
         if (!Files.isDirectory(parent)) {
             return;
         }
-        refuseLinkOut(parent, name);
+        requireNoLinkOutside(parent, name);
         if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             Files.deleteIfExists(path);
         }
@@ -211,7 +211,7 @@ public final class OutputFolder {
         return Objects.requireNonNull(path.getParent());
     }
 
-    private void refuseLinkOut(Path parent, String name) throws IOException {
+    private void requireNoLinkOutside(Path parent, String name) throws IOException {
         Path real = parent.toRealPath();
         if (!real.startsWith(root.toRealPath())) {
             throw new IOException(

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
  * for each character that it lacks.
  */
 public final class Utf8Stream extends PrintStream {
-    private final boolean isOfJvm;
+    private final boolean isStandardStream;
 
     private Utf8Stream(PrintStream to) {
         super(to, false, StandardCharsets.UTF_8);
-        isOfJvm = to == System.out || to == System.err;
+        isStandardStream = to == System.out || to == System.err;
     }
 
     /** Writes UTF-8 to another stream, regardless of that stream's charset. */
@@ -31,7 +31,7 @@ public final class Utf8Stream extends PrintStream {
     }
 
     /** Whether it writes to the JVM's standard output or error, which may be a terminal, and not to a buffer. */
-    public boolean isOfJvm() {
-        return isOfJvm;
+    public boolean isStandardStream() {
+        return isStandardStream;
     }
 }

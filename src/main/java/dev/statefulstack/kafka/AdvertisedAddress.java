@@ -32,7 +32,7 @@ record AdvertisedAddress(String host, String port) {
     private static String value(Server server, String reference, String name, int ordinal) {
         MapNode variable = server.variable(name);
         String field = variable == null ? "" : Nodes.text(variable, "valueFrom", "fieldRef", "fieldPath");
-        if (reference.equals(External.OWN_ID) || field.contains("pod-index")) {
+        if (reference.equals(ExternalAddresses.NODE_ID_REFERENCE) || field.contains("pod-index")) {
             return Integer.toString(ordinal);
         }
         return switch (field) {
@@ -47,7 +47,7 @@ record AdvertisedAddress(String host, String port) {
      * Whether the address is for clients outside the Kubernetes cluster. A short DNS name such as
      * {@code kafka-0.kafka-headless} is internal.
      */
-    boolean isOutside(Server server, List<ServiceDocument> services) {
+    boolean isExternal(Server server, List<ServiceDocument> services) {
         boolean known = host.indexOf('.') > 0 && !port.contains("$") && !host.matches("\\$[({][^)}]*[)}]");
         if (!known || new ListenerAddress("", host, port).isInCluster()) {
             return false;

@@ -3,7 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.stack.Options;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +31,7 @@ final class BitnamiChart {
                 .withDefault(KafkaOptions.EXTERNAL_PORT, EXTERNAL_PORT)
                 .withDefault(
                         KafkaOptions.CLUSTER_ID,
-                        new Env.SecretKey(options.stack() + "-kraft", "cluster-id", ClusterId.HOLDS))
+                        new Env.SecretKey(options.stack() + "-kraft", "cluster-id", ClusterId.DESCRIPTION))
                 .withDefault(KafkaOptions.MEMBER_PASSWORDS, new KafkaOptions.MemberPasswords(passwords))
                 .withDefault(
                         KafkaOptions.PLAIN,
@@ -41,7 +41,7 @@ final class BitnamiChart {
     /** Broker-only nodes have node ids from 100, but pod ordinals from 0. */
     static Identity identity(String stack, boolean controllers, int count) {
         String group = stack + "-" + (controllers ? KafkaPlanner.CONTROLLER : KafkaPlanner.BROKER);
-        Role role = Role.component(controllers ? "controller-eligible" : KafkaPlanner.BROKER)
+        PodRole role = PodRole.component(controllers ? "controller-eligible" : KafkaPlanner.BROKER)
                 .with(Labels.PART_OF, "kafka");
         return new Identity(
                 group, role, Identity.headless(group), count, 0, controllers ? 0 : KafkaPlanner.FIRST_BROKER);

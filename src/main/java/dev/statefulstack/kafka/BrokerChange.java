@@ -41,23 +41,23 @@ final class BrokerChange {
 
     private BrokerChange() {}
 
-    static ScaleContract more(StatefulSetPair set, Server server, Versions versions) {
-        return new ScaleContract(Effect.IN_PLACE, MORE, "", use(set.after(), server, brokers(server, versions)));
+    static ScaleContract scaleUp(StatefulSetPair set, Server server, Versions versions) {
+        return new ScaleContract(Effect.IN_PLACE, MORE, "", rebalance(set.after(), server, brokers(server, versions)));
     }
 
     /** The steps that reassign existing partitions, so that the new brokers get some. */
-    private static Remedy use(Workload set, Server server, String ids) {
+    private static Remedy rebalance(Workload set, Server server, String ids) {
         Remedy remedy = Remedy.steps().then(Actions.rolled(set));
-        new AdminTools(server).reassign(ids, remedy::after);
+        new AdminCommands(server).reassign(ids, remedy::after);
         return remedy;
     }
 
-    static ScaleContract fewer(StatefulSetPair set, Server server, Versions versions) {
+    static ScaleContract scaleDown(StatefulSetPair set, Server server, Versions versions) {
         int brokers = 0;
-        for (Server other : brokersBeside(server, versions.after())) {
+        for (Server other : brokersOfCluster(server, versions.after())) {
             brokers += other.replicas();
         }
-        int replicas = replicas(brokersBeside(server, versions.before()));
+        int replicas = replicas(brokersOfCluster(server, versions.before()));
         return brokers < replicas
                 ? ScaleContract.impossible(
                         TOO_FEW,
@@ -67,13 +67,13 @@ final class BrokerChange {
                         Effect.AT_RISK,
                         FEWER,
                         "",
-                        leaving(Remedy.steps(), server, set.removedPods(), server, brokers(server, versions))
+                        decommission(Remedy.steps(), server, set.removedPods(), server, brokers(server, versions))
                                 .withoutVolumes(set));
     }
 
     /** Partitions are reassigned before their brokers stop, and a broker can be unregistered only after it has stopped. */
-    private static Remedy leaving(Remedy remedy, Server leaving, List<String> pods, Server staying, String ids) {
-        AdminTools tools = new AdminTools(staying);
+    private static Remedy decommission(Remedy remedy, Server leaving, List<String> pods, Server staying, String ids) {
+        AdminCommands tools = new AdminCommands(staying);
         tools.reassign(ids, remedy::before);
         List<Action> unregister = new ArrayList<>();
         for (String pod : pods) {
@@ -83,7 +83,7 @@ final class BrokerChange {
         }
         List<Action> commands = new ArrayList<>(List.of(Actions.gone(leaving.set(), pods)));
         commands.addAll(tools.loggedIn(unregister));
-        return remedy.after("Unregister the removed brokers." + tools.first(), commands);
+        return remedy.after("Unregister the removed brokers." + tools.manualLoginHint(), commands);
     }
 
     /** The highest configured replication factor. */
@@ -103,14 +103,14 @@ final class BrokerChange {
     /** The ids of all brokers of the server's cluster in the new manifests, across StatefulSets. */
     private static String brokers(Server server, Versions versions) {
         StringJoiner ids = new StringJoiner(",");
-        for (Server other : brokersBeside(server, versions.after())) {
+        for (Server other : brokersOfCluster(server, versions.after())) {
             ids.add(ids(other));
         }
         return ids.toString();
     }
 
     /** The broker StatefulSets with the server's cluster id; only its own if it has no id. */
-    static List<Server> brokersBeside(Server server, Documents documents) {
+    static List<Server> brokersOfCluster(Server server, Documents documents) {
         String id = cluster(server);
         Collection<Document> near = id.isEmpty()
                 ? documents.same(server.set().document())
@@ -141,7 +141,7 @@ final class BrokerChange {
     }
 
     /** Reports a broker StatefulSet that is removed while other brokers of its cluster remain. */
-    static void left(Versions versions, Verdicts verdicts) {
+    static void checkRemovedStatefulSets(Versions versions, Verdicts verdicts) {
         for (Pair gone : versions.pairs()) {
             Server old = gone.after() == null ? Server.nodeOf(gone.document()) : null;
             if (old == null
@@ -149,7 +149,7 @@ final class BrokerChange {
                     || old.env(KafkaChange.CLUSTER_VARIABLE).isEmpty()) {
                 continue;
             }
-            List<Server> staying = brokersBeside(old, versions.after());
+            List<Server> staying = brokersOfCluster(old, versions.after());
             if (!staying.isEmpty()) {
                 String ids = brokers(old, versions);
                 verdicts.add(
@@ -157,7 +157,7 @@ final class BrokerChange {
                         FEWER,
                         gone.spot("spec", "replicas"),
                         "removed broker ids: " + ids(old) + "; remaining: " + ids,
-                        leaving(
+                        decommission(
                                 Remedy.steps().delete(gone.document()),
                                 old,
                                 Kubectl.pods(old.set()),
@@ -168,7 +168,7 @@ final class BrokerChange {
     }
 
     /** Reports a broker StatefulSet that is added to a running cluster. */
-    static void joined(Versions versions, Verdicts verdicts) {
+    static void checkAddedStatefulSets(Versions versions, Verdicts verdicts) {
         for (Pair fresh : versions.pairs()) {
             Server now = fresh.before() == null ? Server.nodeOf(fresh.document()) : null;
             if (now == null
@@ -191,7 +191,7 @@ final class BrokerChange {
                         MORE,
                         fresh.spot("spec", "replicas"),
                         "new broker ids: " + ids(now) + "; existing: " + ids,
-                        use(now.set(), now, brokers(now, versions)));
+                        rebalance(now.set(), now, brokers(now, versions)));
             }
         }
     }

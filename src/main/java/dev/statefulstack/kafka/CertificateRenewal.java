@@ -31,7 +31,7 @@ final class CertificateRenewal {
         return false;
     }
 
-    static Task task(AdminTool tool, List<Identity> all) {
+    static Task task(AdminJobs tool, List<Identity> all) {
         NodeGroup brokers = tool.brokers();
         StringJoiner references = new StringJoiner(",");
         for (Listener listener : brokers.listeners()) {

@@ -11,13 +11,13 @@ import java.util.Base64;
  */
 final class ClusterId {
     /** Describes the Secret's value in the list of requirements. */
-    static final String HOLDS = "the cluster id, as printed by kafka-storage.sh random-uuid";
+    static final String DESCRIPTION = "the cluster id, as printed by kafka-storage.sh random-uuid";
 
     private static final int BYTES = 16;
     private static final int CHARACTERS = 22;
 
     /** The default id of the image {@code apache/kafka}. */
-    static final String PUBLIC = "5L6g3nShT-eMCtK--X86sw";
+    static final String IMAGE_DEFAULT = "5L6g3nShT-eMCtK--X86sw";
 
     private ClusterId() {}
 
@@ -36,7 +36,7 @@ final class ClusterId {
         if (id.length() != CHARACTERS || id.startsWith("-")) {
             return false;
         }
-        return Names.holdsOnly(id, "_-");
+        return Names.containsOnly(id, "_-");
     }
 
     /** Whether the last character holds no bits beyond the sixteenth byte. */

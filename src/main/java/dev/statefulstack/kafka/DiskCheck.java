@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Storage;
@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the log directories and writable mounts of Kafka pods in manifests. */
-final class DiskCheck implements Check {
+final class DiskCheck implements ManifestCheck {
     private static final Rule IS_MOUNT = Rule.error(
             "kafka-log-dirs-is-mount",
             "a new ext4 volume contains the directory lost+found, which Kafka treats as an invalid partition, so it exits",
@@ -37,25 +37,25 @@ final class DiskCheck implements Check {
                 logDirs(server);
             }
             scratch(server);
-            if (server.lacksGroup() && !runsAsRoot(server.image())) {
+            if (server.lacksFsGroup() && !runsAsRoot(server.image())) {
                 server.reportSet(
                         NO_FSGROUP,
                         "spec.template.spec.securityContext",
                         "the pod has no fsGroup",
-                        "set fsGroup: " + ImageContract.APACHE.user());
+                        "set fsGroup: " + ImageFamily.APACHE.user());
             }
         }
     }
 
     /** Confluent's image ran as root before 6.0 (Kafka 2.6). Source: confluentinc/kafka-images kafka/Dockerfile. */
     private static boolean runsAsRoot(@Nullable KafkaImage image) {
-        Version version = image == null || !image.contract().equals(ImageContract.CONFLUENT) ? null : image.kafka();
+        Version version = image == null || !image.contract().equals(ImageFamily.CONFLUENT) ? null : image.kafka();
         return version != null && !version.isAtLeast(Version.of(2, 6, 0));
     }
 
     private static void logDirs(Server server) {
         List<String> directories = server.items(ConfigKey.LOG_DIRS);
-        if (directories.isEmpty() && ImageContract.CONFLUENT.equals(server.contract())) {
+        if (directories.isEmpty() && ImageFamily.CONFLUENT.equals(server.contract())) {
             // confluentinc/kafka-images kafka/include/etc/confluent/docker/configure.
             directories = List.of("/var/lib/kafka/data");
         }
@@ -87,11 +87,11 @@ final class DiskCheck implements Check {
                 ConfigKey.LOG_DIRS,
                 what,
                 "set " + ConfigKey.LOG_DIRS.variable() + " to a subdirectory of a PVC's mount point, such as "
-                        + ImageContract.LOG_DIRS);
+                        + ImageFamily.LOG_DIRS);
     }
 
     private static void scratch(Server server) {
-        ImageContract contract = server.contract();
+        ImageFamily contract = server.contract();
         if (contract == null
                 || !server.text("securityContext", "readOnlyRootFilesystem").equals("true")) {
             return;

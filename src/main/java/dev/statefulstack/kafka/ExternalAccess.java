@@ -21,7 +21,7 @@ public final class ExternalAccess {
     private final @Nullable Integer firstPort;
     private final boolean keepsClientAddress;
     private final Map<String, String> annotations;
-    private final String typed;
+    private final String expression;
 
     private ExternalAccess(
             String host,
@@ -33,7 +33,7 @@ public final class ExternalAccess {
         this.firstPort = firstPort;
         this.keepsClientAddress = keepsClientAddress;
         this.annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));
-        this.typed = typed;
+        this.expression = typed;
     }
 
     /**
@@ -75,7 +75,7 @@ public final class ExternalAccess {
                 firstPort,
                 keepsClientAddress,
                 more,
-                typed + ".annotation(" + quote(key) + ", " + quote(text) + ")");
+                expression + ".annotation(" + quote(key) + ", " + quote(text) + ")");
     }
 
     /**
@@ -83,7 +83,7 @@ public final class ExternalAccess {
      * Kubernetes node that runs a broker then accepts its traffic; load balancers detect this with health checks.
      */
     public ExternalAccess keepClientAddress() {
-        return new ExternalAccess(host, firstPort, true, annotations, typed + ".keepClientAddress()");
+        return new ExternalAccess(host, firstPort, true, annotations, expression + ".keepClientAddress()");
     }
 
     /** Maps null to an empty string, so that validation reports it together with all other mistakes. */
@@ -117,6 +117,6 @@ public final class ExternalAccess {
     /** The Java expression that built this object, for findings. */
     @Override
     public String toString() {
-        return "ExternalAccess." + typed;
+        return "ExternalAccess." + expression;
     }
 }

@@ -8,24 +8,24 @@ import java.util.Set;
 
 /** The hosts that brokers advertise outside of Kubernetes, as their certificate needs them. */
 final class ExternalNames {
-    private static final String OWN_NAME = "$(" + Env.OWN_NAME + ")";
+    private static final String OWN_NAME = "$(" + Env.POD_NAME + ")";
 
     private ExternalNames() {}
 
-    /** Reads from a manifest what {@link External#certificateNames} computes from options. */
+    /** Reads from a manifest what {@link ExternalAddresses#certificateNames} computes from options. */
     static List<String> of(Server server, String stack) {
         Set<String> names = new LinkedHashSet<>();
         for (ListenerAddress listener : server.advertised()) {
             String host = listener.host();
             int dot = host.indexOf('.');
-            if (("." + host + ".").contains(".svc.") || listener.isNoAddress()) {
+            if (("." + host + ".").contains(".svc.") || listener.isLoopbackOrWildcard()) {
                 continue;
             }
             if (dot > 0 && host.contains("$") && host.lastIndexOf('$') < dot) {
                 names.add("*" + host.substring(dot));
                 continue;
             }
-            names.add(fill(host, External.ALL, External.all(stack).name()));
+            names.add(fill(host, ExternalAddresses.BOOTSTRAP, ExternalAddresses.bootstrapMember(stack).name()));
             for (int i = 0; i < server.replicas(); i++) {
                 int ordinal = server.set().firstOrdinal() + i;
                 names.add(fill(host, Integer.toString(ordinal), server.set().name() + "-" + ordinal));
@@ -37,6 +37,6 @@ final class ExternalNames {
     }
 
     private static String fill(String host, String id, String pod) {
-        return host.replace(External.OWN_ID, id).replace(OWN_NAME, pod);
+        return host.replace(ExternalAddresses.NODE_ID_REFERENCE, id).replace(OWN_NAME, pod);
     }
 }

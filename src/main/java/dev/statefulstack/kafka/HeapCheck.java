@@ -1,15 +1,15 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.JvmSizes;
 import dev.statefulstack.plan.Quantities;
 import java.util.List;
 
 /** Checks that the heap fits into the memory limit in manifests. */
-final class HeapCheck implements Check {
-    /** Also reported for options, by {@link KafkaChecks}. */
+final class HeapCheck implements ManifestCheck {
+    /** Also reported for options, by {@link KafkaValidator}. */
     static final Rule HEAP_OVER_MEMORY = Rule.error(
             "kafka-heap-over-memory",
             "the container is OOMKilled if heap, threads and buffers exceed the memory limit",
@@ -21,7 +21,7 @@ final class HeapCheck implements Check {
     public void check(Inventory all) {
         List<Server> servers = all.servers(Server.READER);
         for (Server server : servers) {
-            long heap = JvmSizes.most(server.env(OPTIONS));
+            long heap = JvmSizes.maxHeap(server.env(OPTIONS));
             String memory = server.text("resources", "limits", "memory");
             Long limit = Quantities.parseBytes(memory);
             if (limit != null && heap >= limit && !server.set().document().isReported(HEAP_OVER_MEMORY)) {

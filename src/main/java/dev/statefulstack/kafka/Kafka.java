@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.manifest.Workload;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Kafka {
     /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
     private static final class Rules {
-        static final List<Check> ALL = List.of(
+        static final List<ManifestCheck> ALL = List.of(
                 new QuorumCheck(),
                 new NamesCheck(),
                 new ListenerCheck(),
@@ -25,7 +25,7 @@ public final class Kafka {
                 new LifecycleCheck(),
                 new VariablesCheck(),
                 new HeapCheck(),
-                new ExternalWiring());
+                new ExternalAccessCheck());
 
         private Rules() {}
     }
@@ -42,65 +42,65 @@ public final class Kafka {
             .readiness(new ServerFacts.Readiness(List.of("kafka-metadata-quorum"), ""))
             // All Confluent images read variables this way.
             .variables(ServerFacts.Variables.of("kafka|kafka-native|cp-.*", false))
-            .endings(
+            .fatalMessages(
                     // apache/kafka MetaPropertiesEnsemble.verify, of 3.7 and newer.
-                    new Ending(
+                    new FatalMessage(
                             "Invalid cluster.id in",
                             "the volume belongs to a Kafka cluster whose id differs from CLUSTER_ID. Set CLUSTER_ID to the"
                                     + " id after \"but read\""),
                     // apache/kafka MetaPropertiesEnsemble.verify.
-                    new Ending(
+                    new FatalMessage(
                             "If you moved your data, make sure your configured",
                             "the pod's node id has changed, but its volume has the old one: the number after the"
                                     + " word \"stored\". Set KAFKA_NODE_ID so that each pod gets its old id again."
                                     + " You do not need to delete anything"),
                     // apache/kafka KafkaRaftServer.initializeLogDirs.
-                    new Ending(
+                    new FatalMessage(
                             "No readable meta.properties files found|No `meta.properties` found in",
                             "a log directory is not formatted: the image does not format one that is added to log.dirs"
                                     + " later. Add an init container that runs kafka-storage.sh format"
                                     + " --ignore-formatted -t <cluster id> -c <server.properties> on the same"
                                     + " volumes"),
                     // apache/kafka LocalLog.parseTopicPartitionName; tested on 3.7 and 4.4.
-                    new Ending(
+                    new FatalMessage(
                             "is not in the form of topic-partition",
                             "the log directory is the root of the volume, which contains a directory such as lost+found. Set"
                                     + " KAFKA_LOG_DIRS to a subdirectory, such as /var/lib/kafka/data/kafka-log."
                                     + " If the root already holds partitions, move the other directory away instead"),
                     // apache/kafka LogManager.handleLogDirFailure; the reason is too far up for the termination
                     // message.
-                    new Ending(
+                    new FatalMessage(
                             "Shutdown broker because all log dirs in .* have failed",
                             "the broker could not write to its volume, which is full, read-only or broken. The exception"
                                     + " above this line in the log has the cause. If the volume is full, expand it"),
                     // apache/kafka KafkaRaftClient.maybeTransition; tested on 4.4.
-                    new Ending(
+                    new FatalMessage(
                             "which is inconsistent with current leader OptionalInt.empty and epoch 0",
                             "this controller was the KRaft leader before it lost its volume. It can rejoin after the"
                                     + " other voters have elected a new leader, so a majority of them must be running"))
-            .questions(KafkaHealth::questions)
+            .healthChecks(KafkaHealth::questions)
             // Only the bootstrap gate reports empty members, and it rebuilds the cluster too.
             .recovery(loss -> List.of())
-            .beginning("", ".dedicatedControllers(3)", ".storage(\"200Gi\")", ".memory(\"8Gi\")")
+            .projectDefaults("", ".dedicatedControllers(3)", ".storage(\"200Gi\")", ".memory(\"8Gi\")")
             .check(new ForProduct(Kafka::isNode, Kafka::rules))
             .changes(new KafkaChange());
 
     private Kafka() {}
 
-    static List<Check> rules() {
+    static List<ManifestCheck> rules() {
         return Rules.ALL;
     }
 
     /** Whether the stack computes this {@code server.properties} key. */
     public static boolean isComputed(String key) {
-        return KafkaConfig.insteadOf(key) != null;
+        return KafkaConfig.fixForComputedKey(key) != null;
     }
 
     /** The {@code server.properties} key for a variable; null if the stack computes it, or the variable is not a setting. */
     public static @Nullable String setting(String variable) {
         boolean line = variable.startsWith(KafkaConfig.PREFIX)
                 && !variable.endsWith("_OPTS")
-                && KafkaConfig.insteadOfVariable(variable) == null;
+                && KafkaConfig.fixForComputedVariable(variable) == null;
         return line ? KafkaConfig.key(variable) : null;
     }
 

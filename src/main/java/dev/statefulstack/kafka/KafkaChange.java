@@ -8,7 +8,7 @@ import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Counts;
@@ -26,7 +26,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 
 /** Kafka's rules for {@code plan}: how a change of the manifests affects a running cluster. */
-public final class KafkaChange implements SystemRules {
+public final class KafkaChange implements SystemComparison {
     private static final Rule VOTERS = Rule.error(
             "kafka-voters-changed",
             "the voters of a static KRaft quorum are fixed at bootstrap: Kafka 3.6 does not start with different voters;"
@@ -107,8 +107,8 @@ public final class KafkaChange implements SystemRules {
                                             + " same voters"));
         }
         return set.after().replicas() > set.before().replicas()
-                ? BrokerChange.more(set, after, versions)
-                : BrokerChange.fewer(set, after, versions);
+                ? BrokerChange.scaleUp(set, after, versions)
+                : BrokerChange.scaleDown(set, after, versions);
     }
 
     @Override
@@ -136,8 +136,8 @@ public final class KafkaChange implements SystemRules {
             }
         }
         replaced(versions, verdicts);
-        BrokerChange.joined(versions, verdicts);
-        BrokerChange.left(versions, verdicts);
+        BrokerChange.checkAddedStatefulSets(versions, verdicts);
+        BrokerChange.checkRemovedStatefulSets(versions, verdicts);
         RemovedUsers.check(versions, verdicts);
     }
 
@@ -257,15 +257,15 @@ public final class KafkaChange implements SystemRules {
         }
 
         /** Uses a broker, because the tools fail against a controller. Source: apache/kafka issue 19198. */
-        private static AdminTools tools(Server server, Documents documents) {
-            List<Server> brokers = BrokerChange.brokersBeside(server, documents);
-            return new AdminTools(brokers.isEmpty() ? server : brokers.get(0));
+        private static AdminCommands tools(Server server, Documents documents) {
+            List<Server> brokers = BrokerChange.brokersOfCluster(server, documents);
+            return new AdminCommands(brokers.isEmpty() ? server : brokers.get(0));
         }
 
         /** An upgrade keeps the old metadata version, so a rollback stays possible. Source: FeatureCommand of 4.4.0, tested. */
         private void newer(Version was, Version is) {
             String release = is.major() + "." + is.minor();
-            AdminTools tools = tools(after, versions.after());
+            AdminCommands tools = tools(after, versions.after());
             Action upgrade = is.major() < 4
                     ? tools.call("kafka-features", "upgrade", "--metadata", release)
                     : tools.raiseFeatures(release);
@@ -279,7 +279,7 @@ public final class KafkaChange implements SystemRules {
                                     "When every node runs Kafka " + release
                                             + " and the cluster is healthy, finalize the upgrade to enable the new"
                                             + " features. You cannot roll back to " + was + " afterwards."
-                                            + tools.first(),
+                                            + tools.manualLoginHint(),
                                     tools.loggedIn(List.of(upgrade.endingRollback()))));
         }
 
@@ -289,7 +289,7 @@ public final class KafkaChange implements SystemRules {
             Version was = old == null ? null : old.kafka();
             Version is = now == null ? null : now.kafka();
             if (was != null && is != null && is.isBeyond(was)) {
-                String refusal = KafkaImage.RELEASES.refusal(was, is);
+                String refusal = KafkaImage.RELEASES.unsupportedUpgradeFix(was, is);
                 if (refusal.isEmpty()) {
                     newer(was, is);
                 } else {

@@ -60,14 +60,14 @@ final class KafkaConfig {
     private KafkaConfig() {}
 
     /** The fix for setting a computed key; null if the key is not computed. */
-    static @Nullable String insteadOf(String key) {
+    static @Nullable String fixForComputedKey(String key) {
         return COMPUTED.get(key);
     }
 
     /** The fix for setting a computed variable; null if the variable is not computed. */
-    static @Nullable String insteadOfVariable(String name) {
+    static @Nullable String fixForComputedVariable(String name) {
         String instead = COMPUTED_VARIABLES.get(name);
-        return instead != null || !name.startsWith(PREFIX) ? instead : insteadOf(key(name));
+        return instead != null || !name.startsWith(PREFIX) ? instead : fixForComputedKey(key(name));
     }
 
     /** The variable that the images turn into the key: a dot is {@code _}, {@code _} is two, a dash is three. */
@@ -113,6 +113,6 @@ final class KafkaConfig {
         if (key.isEmpty()) {
             return false;
         }
-        return Names.holdsOnly(key, "._-") && key(variable(key)).equals(key);
+        return Names.containsOnly(key, "._-") && key(variable(key)).equals(key);
     }
 }

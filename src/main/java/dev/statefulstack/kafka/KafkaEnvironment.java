@@ -49,7 +49,7 @@ final class KafkaEnvironment {
      * @param brokers how many nodes can hold replicas
      */
     List<Env> variables(boolean ordinalLabel, NodeGroup voters, int brokers) {
-        add(Env.ownName());
+        add(Env.podName());
         if (ordinalLabel) {
             add(new Env(ConfigKey.NODE_ID.variable(), Env.Self.ORDINAL));
         }
@@ -70,8 +70,8 @@ final class KafkaEnvironment {
         set(
                 ConfigKey.LOG_DIRS,
                 settings.release() == null
-                        ? ImageContract.LOG_DIRS
-                        : ImageContract.DATA + "/" + BitnamiChart.DATA_FOLDER);
+                        ? ImageFamily.LOG_DIRS
+                        : ImageFamily.DATA + "/" + BitnamiChart.DATA_FOLDER);
         replication(Math.min(3, brokers), brokers >= 3 ? 2 : 1);
         add(Env.of("KAFKA_HEAP_OPTS", heapOptions()));
         if (image.contract().performanceOptions() != null) {
@@ -97,7 +97,7 @@ final class KafkaEnvironment {
             own.add(listener.name() + "://" + port);
             // The controller listener is never advertised: up to 3.8 that is an error, and later the voter list suffices.
             if (listener.isExternal()) {
-                advertised.add(Objects.requireNonNull(External.of(settings)).advertised(nodes.identity()));
+                advertised.add(Objects.requireNonNull(ExternalAddresses.of(settings)).advertised(nodes.identity()));
             } else if (!listener.isController()) {
                 advertised.add(self(listener.name() + "://{host}" + port));
             }
@@ -178,7 +178,7 @@ final class KafkaEnvironment {
 
     private Env.Source clusterId() {
         Env.Source id = settings.options().find(KafkaOptions.CLUSTER_ID);
-        return id == null ? new Env.Text(ClusterId.derive(settings.site().namespace(), settings.name())) : id;
+        return id == null ? new Env.Text(ClusterId.derive(settings.target().namespace(), settings.name())) : id;
     }
 
     /**

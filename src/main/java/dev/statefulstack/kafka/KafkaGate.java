@@ -37,6 +37,6 @@ final class KafkaGate {
                         "port",
                         INTERNAL_PORT,
                         "client",
-                        AdminTool.clientConfig(AdminTool.internal(combined)));
+                        AdminJobs.clientConfig(AdminJobs.interBrokerListener(combined)));
     }
 }

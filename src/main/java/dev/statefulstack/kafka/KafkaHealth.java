@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,20 +16,20 @@ final class KafkaHealth {
 
     private KafkaHealth() {}
 
-    static List<Health> questions(Workload set, String pod) {
+    static List<HealthCheck> questions(Workload set, String pod) {
         Server server = Server.nodeOf(set.document());
         if (server == null || !server.isBroker()) {
             return List.of();
         }
         String container = server.text("name");
-        List<Health> questions = new ArrayList<>();
-        questions.add(Health.of(
+        List<HealthCheck> questions = new ArrayList<>();
+        questions.add(HealthCheck.of(
                 container,
-                new AdminTools(server, pod).ask("kafka-metadata-quorum", "describe", "--replication"),
+                new AdminCommands(server, pod).singleCommand("kafka-metadata-quorum", "describe", "--replication"),
                 "(?m)^NodeId\\s",
                 answer -> laggingVoters(server, answer)));
         if (!server.setting(ConfigKey.LOG_DIRS).isEmpty()) {
-            questions.add(Health.of(
+            questions.add(HealthCheck.of(
                     container,
                     List.of("bash", "-c", FIND_STRAYS.formatted(server.variableOf(ConfigKey.LOG_DIRS))),
                     "(?m)^checked$",

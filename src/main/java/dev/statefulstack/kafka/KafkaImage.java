@@ -23,7 +23,7 @@ public final class KafkaImage {
             .series("4.2.2", "")
             .series("4.3.2", "")
             .series("4.4.0", "")
-            .way("3.3", "4.0");
+            .upgradePath("3.3", "4.0");
 
     /** Confluent Platform 7.x contains Kafka 3.x, and 8.x contains 4.x. Source: Confluent, supported versions. */
     private static final int PLATFORM_AHEAD = 4;
@@ -34,10 +34,10 @@ public final class KafkaImage {
     /** From this version on, Kafka rejects the empty advertised listeners that Confluent's image sets on controllers. */
     private static final Version EMPTY_IS_REFUSED = Version.of(4, 2, 0);
 
-    private final ImageContract contract;
+    private final ImageFamily contract;
     private final String version;
 
-    private KafkaImage(ImageContract contract, String version) {
+    private KafkaImage(ImageFamily contract, String version) {
         this.contract = contract;
         this.version = version;
     }
@@ -48,7 +48,7 @@ public final class KafkaImage {
      * @param version the Kafka version, such as {@code 4.4.0}
      */
     public static KafkaImage apache(String version) {
-        return new KafkaImage(ImageContract.APACHE, String.valueOf(version));
+        return new KafkaImage(ImageFamily.APACHE, String.valueOf(version));
     }
 
     /**
@@ -57,7 +57,7 @@ public final class KafkaImage {
      * @param version the Confluent Platform version, such as {@code 7.6.0}
      */
     public static KafkaImage confluent(String version) {
-        return new KafkaImage(ImageContract.CONFLUENT, String.valueOf(version));
+        return new KafkaImage(ImageFamily.CONFLUENT, String.valueOf(version));
     }
 
     /**
@@ -68,7 +68,7 @@ public final class KafkaImage {
         if (image.tag() == null || image.isBitnami() || image.hasSegment("strimzi")) {
             return null;
         }
-        for (ImageContract contract : ImageContract.ALL) {
+        for (ImageFamily contract : ImageFamily.ALL) {
             if (image.lastSegment().equals(contract.lastSegment())) {
                 return new KafkaImage(contract, image.tag());
             }
@@ -76,7 +76,7 @@ public final class KafkaImage {
         return null;
     }
 
-    ImageContract contract() {
+    ImageFamily contract() {
         return contract;
     }
 
@@ -90,19 +90,19 @@ public final class KafkaImage {
     @Nullable
     Version kafka() {
         Version shown = version();
-        return shown == null || contract.equals(ImageContract.APACHE)
+        return shown == null || contract.equals(ImageFamily.APACHE)
                 ? shown
                 : Version.of(shown.major() - PLATFORM_AHEAD, shown.minor(), 0);
     }
 
     /** Whether a key with a segment of one letter reaches the server as another key. */
     boolean breaksSingleLetters(Version kafka) {
-        return contract.equals(ImageContract.CONFLUENT) && kafka.isAtLeast(CONFLUENT_GO_TOOL);
+        return contract.equals(ImageFamily.CONFLUENT) && kafka.isAtLeast(CONFLUENT_GO_TOOL);
     }
 
     /** Whether a dedicated controller needs its advertised listeners unset. */
     boolean leavesEmptyListeners(Version kafka) {
-        return contract.equals(ImageContract.CONFLUENT) && kafka.isAtLeast(EMPTY_IS_REFUSED);
+        return contract.equals(ImageFamily.CONFLUENT) && kafka.isAtLeast(EMPTY_IS_REFUSED);
     }
 
     @Override

@@ -29,8 +29,8 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
                 KafkaStack::named,
                 KafkaStack::takesOver,
                 "KAFKA_.*",
-                Word.of("CLUSTER_ID", "clusterId"),
-                Word.heap("KAFKA_HEAP_OPTS"));
+                OptionMapping.of("CLUSTER_ID", "clusterId"),
+                OptionMapping.heap("KAFKA_HEAP_OPTS"));
     }
 
     /** Combined nodes are the main StatefulSet, and broker-only nodes are additional. */
@@ -62,7 +62,7 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
 
     /** Returns true: {@code .external(...)} sets the Service types. */
     @Override
-    protected boolean saysTypes() {
+    protected boolean convertsServiceTypes() {
         return true;
     }
 
@@ -81,7 +81,7 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
     protected Map<String, String> linesOfRelease(Member member, Member usual, Input input, Calls calls) {
         Map<String, String> lines = new TreeMap<>();
         String name = member.set().name() + "-configuration";
-        Document file = input.beside(member.set(), "ConfigMap", name);
+        Document file = input.inNamespaceOf(member.set(), "ConfigMap", name);
         if (file == null) {
             calls.note("the settings in server.properties: also pass the ConfigMap " + name + " to import");
             return lines;
@@ -105,7 +105,7 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
     }
 
     @Override
-    protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {
+    protected void addExtraCalls(Member member, Map<String, String> lines, Input input, Calls calls) {
         String protocols = lines.getOrDefault("listener.security.protocol.map", "") + ",";
         boolean internal = protocols.contains("INTERNAL:PLAINTEXT,");
         boolean controller = protocols.contains("CONTROLLER:PLAINTEXT,");

@@ -32,7 +32,7 @@ public final class KafkaMetrics {
 
     private final @Nullable String image;
     private final String agent;
-    private final String typed;
+    private final String expression;
     private int port = DEFAULT_PORT;
     private @Nullable String rules;
     private Set<String> scrapers = Collections.emptySet();
@@ -41,12 +41,12 @@ public final class KafkaMetrics {
     private KafkaMetrics(@Nullable String image, String agent, String typed) {
         this.image = image;
         this.agent = agent;
-        this.typed = typed;
+        this.expression = typed;
     }
 
     /** A fresh copy, which the caller may mutate before returning it. */
     private KafkaMetrics then(String call) {
-        KafkaMetrics copy = new KafkaMetrics(image, agent, typed + call);
+        KafkaMetrics copy = new KafkaMetrics(image, agent, expression + call);
         copy.port = port;
         copy.rules = rules;
         copy.scrapers = scrapers;
@@ -173,6 +173,6 @@ public final class KafkaMetrics {
     /** The Java expression that built this object, for findings. */
     @Override
     public String toString() {
-        return "KafkaMetrics." + typed;
+        return "KafkaMetrics." + expression;
     }
 }

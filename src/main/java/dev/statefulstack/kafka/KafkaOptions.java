@@ -44,7 +44,7 @@ final class KafkaOptions {
     });
     static final Option<Size> CONTROLLER_SIZE = Option.of("controllerSize");
 
-    static final Option<Extra> LISTENER = Option.of("listener");
+    static final Option<ExtraListener> LISTENER = Option.of("listener");
     static final Option<String> CLIENT_TLS = Option.of("clientTls");
     static final Option<String> INTERNAL_TLS = Option.of("internalTls");
     static final Option<Boolean> CLIENT_CERTIFICATES = Option.of("clientCertificates");
@@ -113,7 +113,7 @@ final class KafkaOptions {
     }
 
     /** An additional client listener; plaintext if it has no TLS Secret. */
-    record Extra(String name, int port, @Nullable String secret) {}
+    record ExtraListener(String name, int port, @Nullable String secret) {}
 
     /** CPU, memory and storage of each dedicated controller. */
     record Size(String cpu, String memory, String storage) {}

@@ -13,7 +13,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
@@ -62,7 +62,7 @@ final class KafkaPlanner {
 
     private final Settings settings;
     private final KafkaImage image;
-    private final @Nullable External external;
+    private final @Nullable ExternalAddresses external;
     private final List<Listener> listeners;
     private final @Nullable JmxAgent metrics;
     private final NodeFiles files;
@@ -71,7 +71,7 @@ final class KafkaPlanner {
         this.settings = settings;
         this.image = Objects.requireNonNull(image(settings));
         this.files = new NodeFiles(settings, image);
-        this.external = External.of(settings);
+        this.external = ExternalAddresses.of(settings);
         this.listeners = Listener.all(settings);
         boolean isMeasured = settings.options().find(KafkaOptions.METRICS) != null || settings.monitoring() != null;
         this.metrics = isMeasured ? MetricsAgent.of(settings) : null;
@@ -102,14 +102,14 @@ final class KafkaPlanner {
             return List.of(controllers(controllers), brokers(identity));
         }
         Integer more = settings.options().find(KafkaOptions.MORE_BROKERS);
-        return more == null ? List.of(combined()) : List.of(combined(), brokers(besideCombined(more)));
+        return more == null ? List.of(combined()) : List.of(combined(), brokers(additionalBrokers(more)));
     }
 
     /** Additional brokers share the combined nodes' headless Service, so Services, policies and certificates do not change. */
-    private Identity besideCombined(int count) {
+    private Identity additionalBrokers(int count) {
         return new Identity(
                 settings.name() + "-" + BROKER,
-                Role.component(BROKER),
+                PodRole.component(BROKER),
                 Identity.headless(settings.name()),
                 count,
                 FIRST_BROKER);
@@ -150,16 +150,16 @@ final class KafkaPlanner {
                 continue;
             }
             accesses.add(new ServicePlan(
-                    identity.headless(), ServicePlan.Kind.MEMBERS, identity.role(), inside(nodes.ports())));
+                    identity.headless(), ServicePlan.Kind.MEMBERS, identity.role(), internalPorts(nodes.ports())));
             guards.add(new Safeguards(identity.group(), identity.role(), nodes.ports(), 1));
         }
         accesses.add(new ServicePlan(
                 settings.name(),
                 ServicePlan.Kind.CLIENTS,
                 serving.identity().role(),
-                Port.withRole(inside(serving.ports()), Port.Role.CLIENT)));
+                Port.withRole(internalPorts(serving.ports()), Port.Role.CLIENT)));
         if (external != null) {
-            accesses.addAll(external.accesses(identities(brokers)));
+            accesses.addAll(external.services(identities(brokers)));
         }
         Plan plan = settings.plan(
                 "kafka",
@@ -200,7 +200,7 @@ final class KafkaPlanner {
     }
 
     private List<Task> tasks(List<NodeGroup> brokers) {
-        AdminTool tool = new AdminTool(settings, image, brokers.get(0));
+        AdminJobs tool = new AdminJobs(settings, image, brokers.get(0));
         List<Task> tasks = new ArrayList<>();
         KafkaOptions.Scram scram = settings.options().find(KafkaOptions.SCRAM);
         if (scram != null) {
@@ -213,10 +213,10 @@ final class KafkaPlanner {
     }
 
     /** The ports for internal Services. The external listener is left out, because it advertises external addresses. */
-    private static List<Port> inside(List<Port> ports) {
+    private static List<Port> internalPorts(List<Port> ports) {
         List<Port> inside = new ArrayList<>();
         for (Port port : ports) {
-            if (!port.name().equals(External.PORT)) {
+            if (!port.name().equals(ExternalAddresses.PORT)) {
                 inside.add(port);
             }
         }
@@ -228,7 +228,7 @@ final class KafkaPlanner {
                 ? Identity.only(settings.name(), settings.replicas(), settings.firstOrdinal())
                 : BitnamiChart.identity(settings.name(), true, settings.replicas());
         return nodes(
-                NodeGroup.Kind.COMBINED, identity, settings.resources(), settings.claim("data", ImageContract.DATA));
+                NodeGroup.Kind.COMBINED, identity, settings.resources(), settings.claim("data", ImageFamily.DATA));
     }
 
     private NodeGroup controllers(int count) {
@@ -239,13 +239,13 @@ final class KafkaPlanner {
                 new Resources(size.cpu(), null, size.memory()),
                 new Storage.Claim(
                         "data",
-                        ImageContract.DATA,
+                        ImageFamily.DATA,
                         size.storage(),
-                        settings.claim("data", ImageContract.DATA).storageClass()));
+                        settings.claim("data", ImageFamily.DATA).storageClass()));
     }
 
     private NodeGroup brokers(Identity identity) {
-        return nodes(NodeGroup.Kind.BROKER, identity, settings.resources(), settings.claim("data", ImageContract.DATA));
+        return nodes(NodeGroup.Kind.BROKER, identity, settings.resources(), settings.claim("data", ImageFamily.DATA));
     }
 
     private Identity part(String component, int count, int firstOrdinal) {
@@ -253,7 +253,7 @@ final class KafkaPlanner {
             return BitnamiChart.identity(settings.name(), component.equals(CONTROLLER), count);
         }
         String group = settings.name() + "-" + component;
-        return new Identity(group, Role.component(component), Identity.headless(group), count, firstOrdinal);
+        return new Identity(group, PodRole.component(component), Identity.headless(group), count, firstOrdinal);
     }
 
     private NodeGroup nodes(NodeGroup.Kind kind, Identity identity, Resources resources, Storage.Claim data) {
@@ -261,7 +261,7 @@ final class KafkaPlanner {
     }
 
     private Group group(NodeGroup nodes, NodeGroup voters) {
-        boolean ordinalLabel = settings.site().kubernetes().isAtLeast(KubernetesVersion.POD_INDEX_LABEL)
+        boolean ordinalLabel = settings.target().kubernetes().isAtLeast(KubernetesVersion.POD_INDEX_LABEL)
                 && nodes.identity().idBase() == 0;
         Container container = new Container(
                 CONTAINER,

@@ -17,7 +17,7 @@ final class KafkaSignals {
                             "The KRaft quorum has no active controller.",
                             "Topics cannot be changed, and partitions of a failed broker get no new leader. A majority "
                                     + "of the controllers must be running.")
-                    .exceptIfUnread(),
+                    .exceptIfScrapeFails(),
             Alert.critical(
                     "PartitionsOffline",
                     5,
@@ -66,7 +66,7 @@ final class KafkaSignals {
                     "kafka_network_requestmetrics_totaltimems{$own,request=\"Produce\",quantile=\"0.99\"}"),
             Panel.ofPods(
                     "Network threads idle",
-                    Unit.SHARE,
+                    Unit.RATIO,
                     "kafka_network_socketserver_networkprocessoravgidle_percent{$own}"),
             JmxAgent.HEAP);
 

@@ -1,10 +1,10 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
@@ -86,7 +86,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Removes a property that an earlier {@link #config} set. Reports a finding if there is none. */
     public KafkaStack withoutConfig(String key) {
-        return forget(KafkaOptions.CONFIG, key, "withoutConfig");
+        return unset(KafkaOptions.CONFIG, key, "withoutConfig");
     }
 
     /**
@@ -110,7 +110,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Reads the cluster id from a Secret. See {@link #clusterId}. */
     public KafkaStack clusterIdFrom(String secret, String key) {
-        return record(KafkaOptions.CLUSTER_ID_FROM, Env.SecretKey.of(secret, key, ClusterId.HOLDS), secret, key);
+        return record(KafkaOptions.CLUSTER_ID_FROM, Env.SecretKey.of(secret, key, ClusterId.DESCRIPTION), secret, key);
     }
 
     /**
@@ -154,7 +154,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Undoes {@link #dedicatedControllers} and {@link #controllerSize}: every node is broker and controller. */
     public KafkaStack withoutDedicatedControllers() {
-        return forget(KafkaOptions.CONTROLLERS).forget(KafkaOptions.CONTROLLER_SIZE);
+        return unset(KafkaOptions.CONTROLLERS).unset(KafkaOptions.CONTROLLER_SIZE);
     }
 
     /**
@@ -170,7 +170,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Undoes {@link #moreBrokers}. First reassign all partitions away from these brokers. */
     public KafkaStack withoutMoreBrokers() {
-        return forget(KafkaOptions.MORE_BROKERS);
+        return unset(KafkaOptions.MORE_BROKERS);
     }
 
     /** Sets the port of the {@code CLIENT} listener. Default: 9092. */
@@ -198,7 +198,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Undoes {@link #external} and {@link #externalPort}. */
     public KafkaStack withoutExternal() {
-        return forget(KafkaOptions.EXTERNAL).forget(KafkaOptions.EXTERNAL_PORT);
+        return unset(KafkaOptions.EXTERNAL).unset(KafkaOptions.EXTERNAL_PORT);
     }
 
     /**
@@ -220,7 +220,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Undoes {@link #racksFromZones}. */
     public KafkaStack withoutRacksFromZones() {
-        return forget(KafkaOptions.RACKS);
+        return unset(KafkaOptions.RACKS);
     }
 
     /**
@@ -235,7 +235,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Undoes {@link #metrics}. */
     public KafkaStack withoutMetrics() {
-        return forget(KafkaOptions.METRICS);
+        return unset(KafkaOptions.METRICS);
     }
 
     /**
@@ -245,7 +245,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
      * @param name at least two upper-case letters or digits; the port gets the same name in lower case
      */
     public KafkaStack listener(String name, int port) {
-        return put(KafkaOptions.LISTENER, name == null ? null : new KafkaOptions.Extra(name, port, null), name, port);
+        return put(KafkaOptions.LISTENER, name == null ? null : new KafkaOptions.ExtraListener(name, port, null), name, port);
     }
 
     /**
@@ -256,7 +256,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     public KafkaStack listener(String name, int port, String secret) {
         return put(
                 KafkaOptions.LISTENER,
-                name == null || secret == null ? null : new KafkaOptions.Extra(name, port, secret),
+                name == null || secret == null ? null : new KafkaOptions.ExtraListener(name, port, secret),
                 name,
                 port,
                 secret);
@@ -264,7 +264,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Removes the {@link #listener} of that name. Reports a finding if there is none. */
     public KafkaStack withoutListener(String name) {
-        return forget(KafkaOptions.LISTENER, name, "withoutListener");
+        return unset(KafkaOptions.LISTENER, name, "withoutListener");
     }
 
     /**
@@ -334,9 +334,9 @@ public final class KafkaStack extends StackBase<KafkaStack> {
      */
     public KafkaStack withoutTls() {
         return withoutIssuer()
-                .forget(KafkaOptions.CLIENT_TLS)
-                .forget(KafkaOptions.CLIENT_CERTIFICATES)
-                .forget(KafkaOptions.INTERNAL_TLS);
+                .unset(KafkaOptions.CLIENT_TLS)
+                .unset(KafkaOptions.CLIENT_CERTIFICATES)
+                .unset(KafkaOptions.INTERNAL_TLS);
     }
 
     /**
@@ -360,7 +360,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
 
     /** Undoes {@link #scram}. Existing SCRAM users are not deleted from Kafka. */
     public KafkaStack withoutScram() {
-        return forget(KafkaOptions.SCRAM);
+        return unset(KafkaOptions.SCRAM);
     }
 
     /**
@@ -453,10 +453,10 @@ public final class KafkaStack extends StackBase<KafkaStack> {
      */
     public String externalBootstrapServers() {
         Settings settings = settings();
-        External external = External.of(settings);
+        ExternalAddresses external = ExternalAddresses.of(settings);
         if (external == null) {
             throw new InvalidStackException(List.of(settings.finding(
-                    ExternalChecks.MISSING,
+                    ExternalValidator.MISSING,
                     null,
                     "the stack has no external access",
                     "call .external(ExternalAccess.loadBalancers(\"kafka-{id}.example.com\"))")));
@@ -475,7 +475,7 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     @Override
     public KafkaStack withoutEnv(String name) {
         return KafkaEnvironment.SERVER_ARGUMENTS.equals(name)
-                ? forget(KafkaOptions.ARGUMENTS, name, "withoutEnv")
+                ? unset(KafkaOptions.ARGUMENTS, name, "withoutEnv")
                 : super.withoutEnv(name);
     }
 
@@ -517,16 +517,16 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     @Override
     protected List<Rule> rules() {
         return Rule.in(
-                KafkaChecks.class,
-                ConfigChecks.class,
-                ProtectionChecks.class,
-                ExternalChecks.class,
-                MetricsChecks.class,
+                KafkaValidator.class,
+                ConfigValidator.class,
+                SecurityValidator.class,
+                ExternalValidator.class,
+                MetricsValidator.class,
                 SizeRules.class);
     }
 
     @Override
-    protected SystemRules changes() {
+    protected SystemComparison changes() {
         return Kafka.SPEC.changes();
     }
 
@@ -536,18 +536,18 @@ public final class KafkaStack extends StackBase<KafkaStack> {
     }
 
     @Override
-    protected List<Check> checks() {
+    protected List<ManifestCheck> checks() {
         return Kafka.rules();
     }
 
     @Override
-    protected List<Check> systems() {
+    protected List<ManifestCheck> systems() {
         return List.of(Kafka.SPEC.check());
     }
 
     @Override
     protected void check(Settings settings, Report report) {
-        new KafkaChecks(settings, report).run();
+        new KafkaValidator(settings, report).run();
     }
 
     @Override

@@ -23,7 +23,7 @@ final class KnownKeys {
      * @param written the key or variable name as the user wrote it
      */
     static @Nullable Remark name(String key, String written, @Nullable KafkaImage image) {
-        String own = ofServer(key);
+        String own = withoutListenerPrefix(key);
         String listener = key.substring(0, key.length() - own.length());
         Remark remark = ALL.remark(own, written, image == null ? null : image.kafka());
         if (remark == null || remark.meant().isEmpty()) {
@@ -39,7 +39,7 @@ final class KnownKeys {
      * @param value null if it comes from a Secret or another reference
      */
     static @Nullable Remark value(String key, String written, @Nullable String value, String instead) {
-        String own = ofServer(key);
+        String own = withoutListenerPrefix(key);
         boolean isHarmless = own.equals("sasl.jaas.config") && value != null && !holdsPassword(value);
         return isHarmless ? null : ALL.secret(own, written, value, instead);
     }
@@ -53,7 +53,7 @@ final class KnownKeys {
         if (value == null || value.isBlank() || value.strip().lines().count() > 1) {
             return null;
         }
-        String own = ofServer(key);
+        String own = withoutListenerPrefix(key);
         Remark remark = ALL.value(own, written, value.strip(), image == null ? null : image.kafka());
         // Only a server that has the listener parses its settings.
         return remark == null || own.equals(key) ? remark : remark.as(Severity.WARNING);
@@ -70,7 +70,7 @@ final class KnownKeys {
     }
 
     /** The key without its listener and SASL mechanism prefixes. Source: KIP-103, KIP-86. */
-    private static String ofServer(String key) {
+    private static String withoutListenerPrefix(String key) {
         if (!key.startsWith(Listener.CONFIG)) {
             return key;
         }

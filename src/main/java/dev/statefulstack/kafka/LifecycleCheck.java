@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import java.util.List;
@@ -9,13 +9,13 @@ import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the start order, probes and shutdown of Kafka pods in manifests. */
-final class LifecycleCheck implements Check {
+final class LifecycleCheck implements ManifestCheck {
     private static final Rule ORDERED = Rule.error(
             "kafka-ordered-start",
             "the first pod becomes ready only when the KRaft quorum has a majority, but the second pod starts only when"
                     + " the first is ready",
             "tested on Kafka 3.6.1 to 4.4.0");
-    private static final Rule IMPATIENT = Rule.error(
+    private static final Rule NO_STARTUP_PROBE = Rule.error(
             "kafka-liveness-without-startup",
             "the port opens only after log recovery; a broker that is killed earlier has to recover again",
             "strimzi/strimzi-kafka-operator issue 5263; strimzi/proposals pull request 83");
@@ -40,7 +40,7 @@ final class LifecycleCheck implements Check {
                     + " logs at the next start",
             "Apache Kafka documentation: controlled.shutdown.enable");
 
-    private static final int LEAST_GRACE = 60;
+    private static final int MIN_GRACE = 60;
 
     private static final int DEFAULT_GRACE = 30;
 
@@ -88,7 +88,7 @@ final class LifecycleCheck implements Check {
         String port = server.text(LIVENESS, "tcpSocket", "port");
         if (!port.isEmpty() && server.container().get("startupProbe") == null) {
             server.report(
-                    IMPATIENT,
+                    NO_STARTUP_PROBE,
                     LIVENESS,
                     "the liveness probe checks the port " + port + ", and there is no startup probe",
                     "add a startupProbe that allows for log recovery: the same port, periodSeconds: 10,"
@@ -139,7 +139,7 @@ final class LifecycleCheck implements Check {
 
     private static void stop(Server server) {
         int grace = server.podInteger(DEFAULT_GRACE, "terminationGracePeriodSeconds");
-        if (grace < LEAST_GRACE) {
+        if (grace < MIN_GRACE) {
             server.reportSet(
                     GRACE,
                     "spec.template.spec.terminationGracePeriodSeconds",

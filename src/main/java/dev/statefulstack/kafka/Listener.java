@@ -32,7 +32,7 @@ record Listener(String name, Port port, Security security) {
     static final String CONFIG = "listener.name.";
 
     /** The names of built-in listeners and of other ports. */
-    static final List<String> RESERVED = List.of(CLIENT, INTERNAL, CONTROLLER, External.LISTENER, "KAFKA", "METRICS");
+    static final List<String> RESERVED = List.of(CLIENT, INTERNAL, CONTROLLER, ExternalAddresses.LISTENER, "KAFKA", "METRICS");
 
     /** Outside every image's own directories: /etc/kafka is an emptyDir for Confluent's image. */
     private static final String TLS = "/etc/statefulstack/tls/";
@@ -63,11 +63,11 @@ record Listener(String name, Port port, Security security) {
         all.add(new Listener(
                 CLIENT, port("kafka", options.get(KafkaOptions.CLIENT_PORT), Port.Role.CLIENT), ofClients));
         // Sorted by name, so that reordering calls does not restart the pods.
-        Map<String, KafkaOptions.Extra> extras = new TreeMap<>();
-        for (KafkaOptions.Extra extra : options.values(KafkaOptions.LISTENER)) {
+        Map<String, KafkaOptions.ExtraListener> extras = new TreeMap<>();
+        for (KafkaOptions.ExtraListener extra : options.values(KafkaOptions.LISTENER)) {
             extras.put(extra.name(), extra);
         }
-        for (KafkaOptions.Extra extra : extras.values()) {
+        for (KafkaOptions.ExtraListener extra : extras.values()) {
             all.add(new Listener(
                     extra.name(),
                     port(lowerCase(extra.name()), extra.port(), Port.Role.CLIENT),
@@ -80,7 +80,7 @@ record Listener(String name, Port port, Security security) {
                 new Security(options.find(KafkaOptions.INTERNAL_TLS), true, Passwords.ofBrokers(settings))));
         if (options.find(KafkaOptions.EXTERNAL) != null) {
             // External clients need at least the same security as internal ones.
-            all.add(new Listener(External.LISTENER, External.port(options.get(KafkaOptions.EXTERNAL_PORT)), ofClients));
+            all.add(new Listener(ExternalAddresses.LISTENER, ExternalAddresses.port(options.get(KafkaOptions.EXTERNAL_PORT)), ofClients));
         }
         all.add(new Listener(
                 CONTROLLER,
@@ -95,7 +95,7 @@ record Listener(String name, Port port, Security security) {
     }
 
     boolean isExternal() {
-        return name.equals(External.LISTENER);
+        return name.equals(ExternalAddresses.LISTENER);
     }
 
     /** Whether every cluster has it. */
@@ -111,13 +111,13 @@ record Listener(String name, Port port, Security security) {
         return security.secret() != null;
     }
 
-    boolean asksForUsers() {
+    boolean usesSasl() {
         return security.sasl() != null;
     }
 
-    String protectedBy() {
+    String securityFix() {
         return switch (name) {
-            case CLIENT, External.LISTENER ->
+            case CLIENT, ExternalAddresses.LISTENER ->
                 "call .clientTls(secret) for TLS, or .scram(secret, users...) for SASL authentication";
             case INTERNAL ->
                 "call .internalTls(secret) for mTLS between brokers, or .memberPasswords(secret) for SASL";
@@ -132,13 +132,13 @@ record Listener(String name, Port port, Security security) {
         return ClientNeeds.of(
                 protocol(),
                 security.secret(),
-                asksForUsers() ? Passwords.users(settings) : null,
-                protectedBy() + (isStandard() ? "" : "; only the port 'kafka' supports SASL authentication"));
+                usesSasl() ? Passwords.users(settings) : null,
+                securityFix() + (isStandard() ? "" : "; only the port 'kafka' supports SASL authentication"));
     }
 
     String protocol() {
         String transport = security.secret() == null ? "PLAINTEXT" : "SSL";
-        return asksForUsers() ? "SASL_" + transport : transport;
+        return usesSasl() ? "SASL_" + transport : transport;
     }
 
     /**

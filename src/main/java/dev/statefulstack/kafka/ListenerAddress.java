@@ -38,7 +38,7 @@ record ListenerAddress(String name, String host, String port) {
     }
 
     /** Whether the host is empty, a loopback address or a wildcard address. */
-    boolean isNoAddress() {
+    boolean isLoopbackOrWildcard() {
         return List.of("", "0.0.0.0", "::", "[::]", "localhost", "127.0.0.1", "[::1]")
                 .contains(host);
     }

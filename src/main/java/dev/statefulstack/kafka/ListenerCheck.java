@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks {@code listeners} and {@code advertised.listeners} in manifests. */
-final class ListenerCheck implements Check {
+final class ListenerCheck implements ManifestCheck {
     private static final String CONFIG = "Kafka's own checks in kafka.server.KafkaConfig";
 
     private static final Rule NOT_OWN = Rule.error(
@@ -61,19 +61,19 @@ final class ListenerCheck implements Check {
         List<Server> servers = all.servers(Server.READER);
         for (Server server : servers) {
             if (!server.isUnseenSetting(ConfigKey.LISTENERS) && !server.isUnseenSetting(ConfigKey.ADVERTISED)) {
-                new OfServer(server).check();
+                new ServerListeners(server).check();
             }
         }
     }
 
     /** The listeners of one StatefulSet. */
-    private static final class OfServer {
+    private static final class ServerListeners {
         private final Server server;
         private final List<ListenerAddress> listeners;
         private final List<ListenerAddress> advertised;
         private final List<String> controllers;
 
-        OfServer(Server server) {
+        ServerListeners(Server server) {
             this.server = server;
             this.listeners = server.listeners();
             this.advertised = server.advertised();
@@ -218,7 +218,7 @@ final class ListenerCheck implements Check {
                         ConfigKey.ADVERTISED,
                         listener.name() + " is advertised and is not in listeners",
                         "add it to listeners");
-            } else if (listener.isNoAddress()) {
+            } else if (listener.isLoopbackOrWildcard()) {
                 add(NOT_OWN, ConfigKey.ADVERTISED, listener + " is not an address that clients can reach", fix(own));
             } else if (listener.isInCluster()) {
                 if (!isOwn(listener.host())) {
@@ -244,7 +244,7 @@ final class ListenerCheck implements Check {
         }
 
         private boolean isOwn(String host) {
-            String own = server.ownHostAsKnown();
+            String own = server.knownHostPrefix();
             String only = server.replicas() > 1
                     ? own
                     : own.replace("$(POD_NAME)", server.set().firstPod());

@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Checks the DNS names of Kafka nodes, and Service names that collide with Kafka's variables, in manifests. */
-final class NamesCheck implements Check {
+final class NamesCheck implements ManifestCheck {
     private static final Rule SERVICE_LINKS = Rule.error(
                     "kafka-service-links",
                     "Kubernetes injects environment variables for every Service into each pod; the image reads some of"
@@ -87,7 +87,7 @@ final class NamesCheck implements Check {
                 || server.isAssigned(variable)) {
             return;
         }
-        ImageContract contract = server.contract();
+        ImageFamily contract = server.contract();
         boolean stops = variable.equals(JMX_PORT)
                 || contract == null
                 || contract.refused().contains(variable);

@@ -27,7 +27,7 @@ record NodeFiles(Settings settings, KafkaImage image) {
     private static final int GRACE = 600;
 
     /** Seconds of the grace period that are reserved for Kafka's controlled shutdown. */
-    private static final int FOR_THE_SERVER = 120;
+    private static final int SHUTDOWN_SECONDS = 120;
 
     /** {@code minReadySeconds}. It can be short, because the next pod's preStop hook also waits. */
     static final int MIN_READY = GRACE / 20;
@@ -55,18 +55,18 @@ record NodeFiles(Settings settings, KafkaImage image) {
         // The script is read at shutdown, so it is left out of the checksum: adding brokers restarts no pod.
         files.put(BEFORE_STOP, "");
         Map<String, String> rolling = new TreeMap<>(files);
-        files.put(BEFORE_STOP, beforeStop(serving));
+        files.put(BEFORE_STOP, preStopScript(serving));
         return new ConfigData(configMap(), files).rollingFor(rolling);
     }
 
-    private String beforeStop(NodeGroup serving) {
+    private String preStopScript(NodeGroup serving) {
         String host = PeerExpression.of("{host}:{port:internal}")
                 .forOne(serving.identity().self(settings.dns()), serving.ports());
-        String client = AdminTool.clientConfig(AdminTool.internal(serving));
+        String client = AdminJobs.clientConfig(AdminJobs.interBrokerListener(serving));
         return Template.load("kafka/" + BEFORE_STOP)
                 .fill(
                         "limit",
-                        Integer.toString(GRACE - FOR_THE_SERVER),
+                        Integer.toString(GRACE - SHUTDOWN_SECONDS),
                         "server",
                         host.substring(host.indexOf('.')),
                         "client",
@@ -113,7 +113,7 @@ record NodeFiles(Settings settings, KafkaImage image) {
 
     Lifecycle.Stop stop() {
         return new Lifecycle.Stop(
-                GRACE, new Lifecycle.Run(List.of("bash", directory() + "/" + BEFORE_STOP)), FOR_THE_SERVER);
+                GRACE, new Lifecycle.Run(List.of("bash", directory() + "/" + BEFORE_STOP)), SHUTDOWN_SECONDS);
     }
 
     private String configMap() {

@@ -28,7 +28,7 @@ final class Passwords {
             return scram ? Sasl.scramOnly() : null;
         }
         List<String> mechanisms =
-                settings.release() == null ? scram ? Sasl.OWN_USERS : List.of() : BitnamiChart.SCRAM_MECHANISMS;
+                settings.release() == null ? scram ? Sasl.SCRAM_MECHANISMS : List.of() : BitnamiChart.SCRAM_MECHANISMS;
         KafkaOptions.MemberPasswords members = members(settings);
         boolean same = members != null && members.secret().equals(plain.secret());
         return Sasl.clients(plain, mechanisms, mount(same ? "members" : "clients", plain.secret()));
@@ -46,7 +46,7 @@ final class Passwords {
         KafkaOptions.Scram scram = settings.options().find(KafkaOptions.SCRAM);
         if (scram != null) {
             for (String user : scram.users()) {
-                users.put(user, new ClientNeeds.User(Sasl.OWN_USERS.get(0), new Env.SecretKey(scram.secret(), user)));
+                users.put(user, new ClientNeeds.User(Sasl.SCRAM_MECHANISMS.get(0), new Env.SecretKey(scram.secret(), user)));
             }
         }
         return users;

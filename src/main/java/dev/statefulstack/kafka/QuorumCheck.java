@@ -2,7 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.Names;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that all Kafka nodes in manifests have the same cluster id and voter list, and that every voter exists. */
-final class QuorumCheck implements Check {
+final class QuorumCheck implements ManifestCheck {
     private static final Rule ID_DIFFERS = Rule.error(
                     "kafka-cluster-id-differs",
                     "a volume keeps the cluster id that it was formatted with, and nodes with different cluster ids"
@@ -54,7 +54,7 @@ final class QuorumCheck implements Check {
             "Kafka rejects a second node with the same id, and a broker with a voter's id exits",
             "Kafka's own checks in kafka.server.KafkaConfig");
 
-    /** This rule and the next two are also reported for options, by {@link KafkaChecks}. */
+    /** This rule and the next two are also reported for options, by {@link KafkaValidator}. */
     static final Rule TWO_VOTERS = Rule.error(
                     "kafka-two-voters",
                     "a majority needs both controllers, so restarting either one loses the quorum",
@@ -110,7 +110,7 @@ final class QuorumCheck implements Check {
 
     private static void clusterId(Server server, Server first) {
         String id = server.env(CLUSTER_ID);
-        if (server.isUnseen(CLUSTER_ID)) {
+        if (server.mayBeSetElsewhere(CLUSTER_ID)) {
             return;
         }
         if (!ClusterId.isLegal(id)) {
@@ -119,9 +119,9 @@ final class QuorumCheck implements Check {
                     CLUSTER_ID,
                     id.isEmpty() ? CLUSTER_ID + " is not set" : CLUSTER_ID + " is '" + id + "'",
                     NEW_ID);
-        } else if (id.equals(ClusterId.PUBLIC)) {
+        } else if (id.equals(ClusterId.IMAGE_DEFAULT)) {
             server.reportEnv(CLUSTER_ID_PUBLIC, CLUSTER_ID, id + " is the image's default cluster id", NEW_ID);
-        } else if (!first.isUnseen(CLUSTER_ID) && !id.equals(first.env(CLUSTER_ID))) {
+        } else if (!first.mayBeSetElsewhere(CLUSTER_ID) && !id.equals(first.env(CLUSTER_ID))) {
             server.reportEnv(
                     ID_DIFFERS,
                     CLUSTER_ID,

@@ -45,7 +45,7 @@ final class RemovedUsers {
                     ? null
                     : Server.nodeOf(set.after().document());
             if (users != null && broker != null && broker.isBroker()) {
-                report(set, new AdminTools(broker), users, verdicts);
+                report(set, new AdminCommands(broker), users, verdicts);
                 users.clear();
             }
         }
@@ -64,7 +64,7 @@ final class RemovedUsers {
         return document.namespace() + "/" + Nodes.text(document.root(), "metadata", "labels", Labels.INSTANCE);
     }
 
-    private static void report(StatefulSetPair set, AdminTools tools, Set<String> users, Verdicts verdicts) {
+    private static void report(StatefulSetPair set, AdminCommands tools, Set<String> users, Verdicts verdicts) {
         List<Action> commands = new ArrayList<>();
         for (String user : users) {
             commands.add(tools.call(
@@ -75,7 +75,7 @@ final class RemovedUsers {
                     "--entity-name",
                     user,
                     "--delete-config",
-                    Sasl.OWN_USERS.get(0)).doneIf("does not exist").deletingData());
+                    Sasl.SCRAM_MECHANISMS.get(0)).doneIf("does not exist").deletingData());
         }
         verdicts.add(
                 Effect.IGNORED,
@@ -85,7 +85,7 @@ final class RemovedUsers {
                 Remedy.steps()
                         .after(
                                 "Delete the removed SCRAM users when no client needs them. Their ACLs stay."
-                                        + tools.first(),
+                                        + tools.manualLoginHint(),
                                 tools.loggedIn(commands)));
     }
 }

@@ -2,7 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Version;
@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks replication factors and {@code min.insync.replicas} against the number of brokers in manifests. */
-final class ReplicationCheck implements Check {
+final class ReplicationCheck implements ManifestCheck {
     private static final Rule OVER_BROKERS = Rule.error(
                     "kafka-replication-over-brokers",
                     "Kafka cannot create the topic; without __consumer_offsets, every consumer group waits forever",
@@ -43,7 +43,7 @@ final class ReplicationCheck implements Check {
         }
     }
 
-    private static final Topics OF_USERS =
+    private static final Topics USER_TOPICS =
             new Topics(ConfigKey.FACTOR, 1, ConfigKey.MIN_IN_SYNC, 1, Version.of(0, 0, 0));
 
     private static final List<Topics> INTERNAL = List.of(
@@ -59,19 +59,19 @@ final class ReplicationCheck implements Check {
             brokers += server.isBroker() ? server.replicas() : 0;
         }
         for (Server server : servers) {
-            for (Topics topics : asked(server)) {
+            for (Topics topics : topicsOf(server)) {
                 check(server, topics, brokers);
             }
         }
     }
 
     /** The kinds of topics whose settings this node reads. Broker-only nodes may leave user topics to the controllers. */
-    private static List<Topics> asked(Server server) {
+    private static List<Topics> topicsOf(Server server) {
         List<Topics> asked = new ArrayList<>();
         if (server.isController()
                 || server.needsZooKeeper()
-                || !server.setting(OF_USERS.replicasKey()).isEmpty()) {
-            asked.add(OF_USERS);
+                || !server.setting(USER_TOPICS.replicasKey()).isEmpty()) {
+            asked.add(USER_TOPICS);
         }
         KafkaImage image = server.image();
         Version version = image == null ? null : image.kafka();

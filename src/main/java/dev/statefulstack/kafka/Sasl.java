@@ -23,14 +23,14 @@ record Sasl(
         List<Storage.Files> files,
         @Nullable String protocolKey) {
     /** The mechanism of the users that the stack's Job creates. */
-    static final List<String> OWN_USERS = List.of("SCRAM-SHA-512");
+    static final List<String> SCRAM_MECHANISMS = List.of("SCRAM-SHA-512");
 
     static final String PLAIN = "PLAIN";
     private static final String MODULE = "org.apache.kafka.common.security.";
 
     /** SCRAM only, for the users that the stack's Job creates. */
     static Sasl scramOnly() {
-        return new Sasl(null, "", OWN_USERS, List.of(), null);
+        return new Sasl(null, "", SCRAM_MECHANISMS, List.of(), null);
     }
 
     /** PLAIN, and also the given SCRAM mechanisms. */

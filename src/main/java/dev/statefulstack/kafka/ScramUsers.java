@@ -20,7 +20,7 @@ final class ScramUsers {
 
     private ScramUsers() {}
 
-    static Task task(AdminTool tool, KafkaOptions.Scram scram) {
+    static Task task(AdminJobs tool, KafkaOptions.Scram scram) {
         List<Env> env = new ArrayList<>();
         env.add(Env.of("BOOTSTRAP_SERVERS", bootstrap(tool)));
         List<String> arguments = new ArrayList<>();
@@ -35,7 +35,7 @@ final class ScramUsers {
     }
 
     /** Pod addresses, because the certificate covers them and the client Service lacks the inter-broker port. */
-    private static String bootstrap(AdminTool tool) {
+    private static String bootstrap(AdminJobs tool) {
         NodeGroup brokers = tool.brokers();
         List<Member> members = brokers.identity().members(tool.settings().dns());
         return PeerExpression.of("{host}:{port:internal}")

@@ -65,7 +65,7 @@ final class Server extends ServerBase {
     }
 
     boolean isUnseenSetting(ConfigKey key) {
-        return isUnseen(variableOf(key));
+        return mayBeSetElsewhere(variableOf(key));
     }
 
     /** The key's variable name in this container's image. */
@@ -85,7 +85,7 @@ final class Server extends ServerBase {
     List<ListenerAddress> listeners() {
         if (listeners == null) {
             listeners = ListenerAddress.in(items(ConfigKey.LISTENERS));
-            if (listeners.isEmpty() && isBroker() && ImageContract.CONFLUENT.equals(contract())) {
+            if (listeners.isEmpty() && isBroker() && ImageFamily.CONFLUENT.equals(contract())) {
                 // confluentinc/kafka-images kafka/include/etc/confluent/docker/configure derives them from the advertised ones.
                 listeners = advertised();
             }
@@ -147,7 +147,7 @@ final class Server extends ServerBase {
 
     /** The recognised image family, or null. */
     @Nullable
-    ImageContract contract() {
+    ImageFamily contract() {
         KafkaImage image = image();
         return image == null ? null : image.contract();
     }
@@ -158,7 +158,7 @@ final class Server extends ServerBase {
     }
 
     /** The known prefix of that name: many charts leave the namespace unset. */
-    String ownHostAsKnown() {
+    String knownHostPrefix() {
         return set().namespace().isEmpty() ? "$(POD_NAME)." + set().serviceName() : ownHost();
     }
 

@@ -2,7 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Version;
@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks Kafka's environment variables in manifests for unknown settings and side effects. */
-final class VariablesCheck implements Check {
+final class VariablesCheck implements ManifestCheck {
     private static final Rule OPEN = Rule.warning(
                     "kafka-jmx-open",
                     "the start script opens JMX on every address without a password, and anyone who can reach it"
@@ -52,7 +52,7 @@ final class VariablesCheck implements Check {
                         "remove it, and set the levels of individual loggers: KAFKA_LOG4J_LOGGERS=kafka=DEBUG");
             }
             for (String port : List.of("KAFKA_JMX_PORT", "JMX_PORT")) {
-                if (server.variable(port) != null && server.env(OPTIONS).isEmpty() && !server.isUnseen(OPTIONS)) {
+                if (server.variable(port) != null && server.env(OPTIONS).isEmpty() && !server.mayBeSetElsewhere(OPTIONS)) {
                     server.reportEnv(
                             OPEN,
                             port,
@@ -65,7 +65,7 @@ final class VariablesCheck implements Check {
     }
 
     /**
-     * Validates settings in third-party manifests; {@link ConfigChecks} does that for stacks. A setting of another Kafka
+     * Validates settings in third-party manifests; {@link ConfigValidator} does that for stacks. A setting of another Kafka
      * version is only informational, because charts often support several versions.
      */
     private static void names(Server server) {
@@ -95,7 +95,7 @@ final class VariablesCheck implements Check {
     }
 
     private static boolean logsWithLog4j2(@Nullable KafkaImage image) {
-        Version version = image == null || !image.contract().equals(ImageContract.APACHE) ? null : image.kafka();
+        Version version = image == null || !image.contract().equals(ImageFamily.APACHE) ? null : image.kafka();
         return version != null && version.isAtLeast(NodeFiles.LOG4J2);
     }
 }

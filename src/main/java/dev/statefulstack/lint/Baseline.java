@@ -114,7 +114,7 @@ final class Baseline {
         try {
             FileText read = FileText.of(Files.readAllBytes(file));
             if (!read.fault().isEmpty()) {
-                baseline.failures.add(read.refusal(FileNames.text(file)));
+                baseline.failures.add(read.errorMessage(FileNames.text(file)));
                 return baseline;
             }
             int number = 0;
@@ -300,7 +300,7 @@ final class Baseline {
             read.add(relative(name));
         }
         for (Finding finding : findings) {
-            if (YamlRules.LEAVE_OUT.contains(finding.id())) {
+            if (YamlRules.INCOMPLETE.contains(finding.id())) {
                 read.remove(relative(finding.position().file()));
             }
         }

@@ -21,7 +21,7 @@ final class ClusterFindings {
     private final Map<String, List<Document>> byFolder = new LinkedHashMap<>();
     private final Map<Position, Document> documents = new LinkedHashMap<>();
     private final Map<Place, List<Finding>> findings = new LinkedHashMap<>();
-    private final Map<Place, Integer> times = new HashMap<>();
+    private final Map<Place, Integer> occurrences = new HashMap<>();
     private final Map<String, Integer> clustersOfFile = new HashMap<>();
 
     void add(String folder, List<Document> cluster, List<Finding> found) {
@@ -40,7 +40,7 @@ final class ClusterFindings {
         }
         here.forEach((place, each) -> {
             findings.putIfAbsent(place, each);
-            times.merge(place, 1, Integer::sum);
+            occurrences.merge(place, 1, Integer::sum);
         });
     }
 
@@ -48,7 +48,7 @@ final class ClusterFindings {
         List<Finding> all = new ArrayList<>();
         findings.forEach((place, found) -> {
             int clusters = clustersOfFile.getOrDefault(place.position().file(), 1);
-            if (!NEEDED_BY_SOME.contains(place.id()) || times.getOrDefault(place, 0) >= clusters) {
+            if (!NEEDED_BY_SOME.contains(place.id()) || occurrences.getOrDefault(place, 0) >= clusters) {
                 all.addAll(found);
             }
         });

@@ -13,7 +13,7 @@ import dev.statefulstack.yaml.Source;
 import dev.statefulstack.yaml.YamlDocument;
 import dev.statefulstack.yaml.YamlProblem;
 import dev.statefulstack.yaml.YamlReader;
-import dev.statefulstack.yaml.YamlText;
+import dev.statefulstack.yaml.ParsedFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ final class Content {
     private final Map<String, List<Problem>> problems = new HashMap<>();
 
     /** YAML problems that belong to no manifest and are not reported yet. */
-    private final List<Problem> untold = new ArrayList<>();
+    private final List<Problem> unreported = new ArrayList<>();
 
     private final List<Manifest> manifests = new ArrayList<>();
     private final Kustomizations kustomizations;
@@ -45,12 +45,12 @@ final class Content {
         this.namespace = namespace;
         Map<String, MapNode> roots = new HashMap<>();
         for (Source source : sources) {
-            YamlText text = YamlReader.read(source.name(), source.bytes());
+            ParsedFile text = YamlReader.read(source.name(), source.bytes());
             for (YamlProblem problem : text.problems()) {
                 if (problem.isRead()) {
                     Groups.add(problems, source.name(), new Problem(problem, source));
                 } else {
-                    untold.add(new Problem(problem, source));
+                    unreported.add(new Problem(problem, source));
                 }
             }
             for (YamlDocument document : text.documents()) {
@@ -117,11 +117,11 @@ final class Content {
             byFile.computeIfAbsent(manifest.source().name(), file -> new ArrayList<>())
                     .add(document);
         }
-        untold.forEach(each -> YamlRules.report(each.problem(), each.source(), null, report));
-        untold.clear();
+        unreported.forEach(each -> YamlRules.report(each.problem(), each.source(), null, report));
+        unreported.clear();
         byFile.forEach((file, here) -> {
             for (Problem each : problems.getOrDefault(file, List.of())) {
-                YamlRules.report(each.problem(), each.source(), around(each.problem(), here), report);
+                YamlRules.report(each.problem(), each.source(), enclosing(each.problem(), here), report);
             }
         });
         return documents;
@@ -138,7 +138,7 @@ final class Content {
     }
 
     /** The last manifest that begins before the problem. */
-    private static @Nullable Document around(YamlProblem problem, List<Document> documents) {
+    private static @Nullable Document enclosing(YamlProblem problem, List<Document> documents) {
         Document found = null;
         for (Document document : documents) {
             if (document.root().position().line() <= problem.position().line()) {

@@ -5,14 +5,14 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.files.FileNames;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Clusters;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.redact.Redactor;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.yaml.Sources;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ public final class Lint {
     private final List<String> paths;
     private final Map<String, String> texts;
     private final @Nullable InputStream input;
-    private final List<Check> products;
+    private final List<ManifestCheck> products;
     private final String namespace;
     private final @Nullable KubernetesVersion version;
     private final @Nullable Path baseline;
@@ -69,7 +69,7 @@ public final class Lint {
             List<String> paths,
             Map<String, String> texts,
             @Nullable InputStream input,
-            List<Check> products,
+            List<ManifestCheck> products,
             String namespace,
             @Nullable KubernetesVersion version,
             @Nullable Path baseline) {
@@ -105,8 +105,8 @@ public final class Lint {
     }
 
     /** Adds system-specific checks. Each detects its own system in the manifests. */
-    public Lint with(List<Check> more) {
-        List<Check> all = new ArrayList<>(products);
+    public Lint with(List<ManifestCheck> more) {
+        List<ManifestCheck> all = new ArrayList<>(products);
         all.addAll(more);
         return new Lint(paths, texts, input, all, namespace, version, baseline);
     }
@@ -151,20 +151,20 @@ public final class Lint {
 
     /** Returns the rules that are about the run itself, not about a manifest, and are therefore not in {@link #rules}. */
     public static List<Rule> rulesOfTheRun() {
-        return List.of(Baseline.GONE, Checks.FAILED);
+        return List.of(Baseline.GONE, GeneralChecks.FAILED);
     }
 
     /** Whether a baseline can silence the rule. An unparsable file hides all its other findings, so it is always reported. */
     public static boolean canBeInBaseline(String ruleId) {
-        return !YamlRules.LEAVE_OUT.contains(ruleId) && !ruleId.equals(Baseline.GONE.id());
+        return !YamlRules.INCOMPLETE.contains(ruleId) && !ruleId.equals(Baseline.GONE.id());
     }
 
     private Map<String, Rule> byId() {
         Map<String, Rule> rules = new TreeMap<>();
-        List<Rule> all = new ArrayList<>(Checks.rules());
+        List<Rule> all = new ArrayList<>(GeneralChecks.rules());
         all.addAll(Rule.in(YamlRules.class, AllowAnnotations.class));
         all.addAll(FieldTypes.rules());
-        for (Check product : products) {
+        for (ManifestCheck product : products) {
             all.addAll(product.rules());
         }
         for (Rule rule : all) {
@@ -219,7 +219,7 @@ public final class Lint {
     /** Whether some manifests could not be parsed. */
     private static boolean isIncomplete(List<Finding> findings) {
         for (Finding finding : findings) {
-            if (YamlRules.LEAVE_OUT.contains(finding.id())) {
+            if (YamlRules.INCOMPLETE.contains(finding.id())) {
                 return true;
             }
         }
@@ -247,9 +247,9 @@ public final class Lint {
 
     private void check(List<Document> documents) {
         Inventory all = new Inventory(documents, version, products);
-        Checks.runAll(all);
-        for (Check product : products) {
-            Checks.run(product, all);
+        GeneralChecks.runAll(all);
+        for (ManifestCheck product : products) {
+            GeneralChecks.run(product, all);
         }
         FieldTypes.check(documents);
         AllowAnnotations.check(documents, this::byId);

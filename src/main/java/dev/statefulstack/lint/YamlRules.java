@@ -43,7 +43,7 @@ final class YamlRules {
             "Kubernetes documentation: Objects");
 
     /** Rules whose finding means that a part of the file was not checked. */
-    static final List<String> LEAVE_OUT = List.of(SYNTAX.id(), LIMIT.id(), TEMPLATE.id());
+    static final List<String> INCOMPLETE = List.of(SYNTAX.id(), LIMIT.id(), TEMPLATE.id());
 
     private YamlRules() {}
 
@@ -72,8 +72,8 @@ final class YamlRules {
             case LIMIT -> LIMIT;
             case DUPLICATE_KEY -> DUPLICATE;
             case SEPARATOR -> SEPARATOR;
-            case TEMPLATE -> source.asked() ? TEMPLATE : TEMPLATE.as(Severity.INFO);
-            case NO_MAP -> source.asked() ? NO_MANIFEST : noManifest;
+            case TEMPLATE -> source.explicit() ? TEMPLATE : TEMPLATE.as(Severity.INFO);
+            case NO_MAP -> source.explicit() ? NO_MANIFEST : noManifest;
         };
     }
 }

@@ -69,7 +69,7 @@ public final class Clusters<T> {
         Map<String, Set<String>> places = new HashMap<>();
         for (int i = 0; i < manifests.size(); i++) {
             String name = object(root.apply(manifests.get(i)));
-            for (String home : kustomizations.homes(file.apply(manifests.get(i)))) {
+            for (String home : kustomizations.applyingFolders(file.apply(manifests.get(i)))) {
                 Groups.add(byFolder, home, i);
                 if (!name.isEmpty()) {
                     places.computeIfAbsent(name, each -> new LinkedHashSet<>()).add(home);

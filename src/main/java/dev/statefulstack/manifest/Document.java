@@ -126,12 +126,12 @@ public final class Document {
     /**
      * Adds a finding here, unless an annotation allows it.
      *
-     * @param path of the value, in the syntax of {@link Places}. Baselines match on it, so do not reword it
+     * @param path of the value, in the syntax of {@link FindingPaths}. Baselines match on it, so do not reword it
      * @param fix what to change in the manifest; {@link Rule#fixInJava} replaces it for a generated manifest
      */
     public void report(Rule rule, String path, String what, String fix) {
         if (!isAllowed(rule)) {
-            add(rule, isFromFile() ? Places.find(root, path) : Position.NONE, path, what, fix);
+            add(rule, isFromFile() ? FindingPaths.find(root, path) : Position.NONE, path, what, fix);
         }
     }
 

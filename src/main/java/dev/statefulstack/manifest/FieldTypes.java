@@ -41,12 +41,12 @@ public final class FieldTypes {
     /**
      * A value that is invalid in its field, or that YAML parsers read differently.
      *
-     * @param path of the value, in the syntax of {@link Places}
+     * @param path of the value, in the syntax of {@link FindingPaths}
      * @param name of the enclosing item or key, such as a variable; empty if there is none
      * @param wanted the expected type, such as {@code an integer}
      * @param meant the evidently intended value of the right type; null if there is none
      */
-    public record Misfit(
+    public record Mismatch(
             Rule rule,
             Node value,
             String path,
@@ -56,7 +56,7 @@ public final class FieldTypes {
             String wanted,
             @Nullable Node meant) {
         /** Whether the API server rejects the whole object because of it. */
-        public boolean isRefused() {
+        public boolean isRejected() {
             return rule.severity() == Severity.ERROR;
         }
 
@@ -79,7 +79,7 @@ public final class FieldTypes {
         return VARIABLE.matcher(text).find();
     }
 
-    private final List<Misfit> found = new ArrayList<>();
+    private final List<Mismatch> found = new ArrayList<>();
 
     /** The name of the innermost item or key around the current value. */
     private String around = "";
@@ -97,14 +97,14 @@ public final class FieldTypes {
     /** Reports each mismatch to the report of its document. */
     public static void check(List<Document> documents) {
         for (Document document : documents) {
-            for (Misfit misfit : in(document)) {
+            for (Mismatch misfit : in(document)) {
                 document.report(misfit.rule(), misfit.value(), misfit.path(), misfit.what(), misfit.fix());
             }
         }
     }
 
     /** None for a kind whose fields are not known here. */
-    static List<Misfit> in(Document document) {
+    static List<Mismatch> in(Document document) {
         ModelSchema schema = ModelSchema.of(Nodes.text(document.root(), "apiVersion"), document.kind());
         if (schema == null) {
             return List.of();
@@ -115,38 +115,38 @@ public final class FieldTypes {
     }
 
     /** Returns the values for which the API server rejects the document. */
-    public static List<Misfit> refused(Document document) {
-        return in(document).stream().filter(Misfit::isRefused).toList();
+    public static List<Mismatch> rejected(Document document) {
+        return in(document).stream().filter(Mismatch::isRejected).toList();
     }
 
     /**
      * Returns the document with these values converted to their intended types, where that is possible. Otherwise {@link
      * Nodes} would treat them as absent, and checks would assume the server's default.
      */
-    public static Document asMeant(Document document, List<Misfit> misfits) {
+    public static Document withIntendedTypes(Document document, List<Mismatch> misfits) {
         if (misfits.isEmpty()) {
             return document;
         }
         IdentityHashMap<Node, Node> meant = new IdentityHashMap<>();
-        for (Misfit misfit : misfits) {
+        for (Mismatch misfit : misfits) {
             if (misfit.meant() != null) {
                 meant.put(misfit.value(), misfit.meant());
             }
         }
-        return new Document((MapNode) asMeant(document.root(), meant), document.origin(), document.namespace());
+        return new Document((MapNode) withIntendedTypes(document.root(), meant), document.origin(), document.namespace());
     }
 
-    private static Node asMeant(Node node, Map<Node, Node> meant) {
+    private static Node withIntendedTypes(Node node, Map<Node, Node> meant) {
         if (node instanceof MapNode map) {
             List<MapNode.Entry> entries = new ArrayList<>();
             for (MapNode.Entry entry : map.entries()) {
-                entries.add(new MapNode.Entry(entry.key(), asMeant(entry.value(), meant)));
+                entries.add(new MapNode.Entry(entry.key(), withIntendedTypes(entry.value(), meant)));
             }
             return new MapNode(entries, map.position());
         }
         if (node instanceof ListNode list) {
             List<Node> items = new ArrayList<>();
-            list.items().forEach(item -> items.add(asMeant(item, meant)));
+            list.items().forEach(item -> items.add(withIntendedTypes(item, meant)));
             return new ListNode(items, list.position());
         }
         return meant.getOrDefault(node, node);
@@ -287,9 +287,9 @@ public final class FieldTypes {
                 && !document.redactor().secretsOf(scalar).isEmpty()) {
             String advice =
                     scalar.kind() == Kind.STRING || meant == null ? "write " + wanted : "put the value in quotes";
-            found.add(new Misfit(rule, value, path, around, "the value is not " + wanted, advice, wanted, meant));
+            found.add(new Mismatch(rule, value, path, around, "the value is not " + wanted, advice, wanted, meant));
         } else {
-            found.add(new Misfit(rule, value, path, around, what, fix, wanted, meant));
+            found.add(new Mismatch(rule, value, path, around, what, fix, wanted, meant));
         }
     }
 

@@ -48,11 +48,11 @@ public final class Inventory {
     /**
      * The documents of a run, with facts about some systems.
      *
-     * @param systems whose {@link Check#facts} the system-independent checks use
+     * @param systems whose {@link ManifestCheck#facts} the system-independent checks use
      */
-    public Inventory(List<Document> documents, @Nullable KubernetesVersion version, List<Check> systems) {
+    public Inventory(List<Document> documents, @Nullable KubernetesVersion version, List<ManifestCheck> systems) {
         this.version = version;
-        for (Check system : systems) {
+        for (ManifestCheck system : systems) {
             facts.addAll(system.facts());
         }
         for (Document document : documents) {

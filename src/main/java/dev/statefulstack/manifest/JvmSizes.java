@@ -14,12 +14,12 @@ public final class JvmSizes {
     private JvmSizes() {}
 
     /** The bytes of the last {@code -Xmx}, which is the one that counts; -1 where there is none. */
-    public static long most(String options) {
+    public static long maxHeap(String options) {
         return last('x', options);
     }
 
     /** The bytes of the last {@code -Xms}; -1 where there is none. */
-    public static long least(String options) {
+    public static long initialHeap(String options) {
         return last('s', options);
     }
 

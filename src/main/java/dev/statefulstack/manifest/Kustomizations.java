@@ -28,7 +28,7 @@ public final class Kustomizations {
     private final Map<String, MapNode> byFolder = new TreeMap<>();
 
     /** For each file that a kustomization lists, the folders that apply it. */
-    private final Map<String, Set<String>> homes = new HashMap<>();
+    private final Map<String, Set<String>> applyingFolders = new HashMap<>();
 
     private final Set<String> patches = new TreeSet<>();
 
@@ -39,7 +39,7 @@ public final class Kustomizations {
     public Kustomizations(Map<String, MapNode> files) {
         this.files = files.keySet();
         files.forEach((file, root) -> {
-            if (isOne(file)) {
+            if (isKustomization(file)) {
                 byFolder.put(folder(file), root);
             }
         });
@@ -61,7 +61,7 @@ public final class Kustomizations {
     }
 
     /** Whether kustomize reads the file by its name, so that it needs neither apiVersion nor kind. */
-    public static boolean isOne(String file) {
+    public static boolean isKustomization(String file) {
         String name = file.substring(file.lastIndexOf('/') + 1);
         return NAMES.contains(name);
     }
@@ -84,7 +84,7 @@ public final class Kustomizations {
      * @param cluster the folders of the cluster that it is applied to; none for the only one
      */
     public @Nullable String build(String file, List<String> cluster) {
-        for (String home : changing.isEmpty() ? List.<String>of() : homes(file)) {
+        for (String home : changing.isEmpty() ? List.<String>of() : applyingFolders(file)) {
             boolean isThere = cluster.isEmpty();
             for (String folder : cluster) {
                 isThere |= (home + "/").startsWith(folder + "/") || (folder + "/").startsWith(home + "/");
@@ -127,14 +127,14 @@ public final class Kustomizations {
     }
 
     /** Returns the folders that apply the file: those of the kustomizations that list it, or else its own. */
-    Collection<String> homes(String file) {
-        Set<String> found = homes.get(clean(file));
+    Collection<String> applyingFolders(String file) {
+        Set<String> found = applyingFolders.get(clean(file));
         return found == null ? List.of(folder(file)) : found;
     }
 
     /** Whether the file contains patches, not objects. */
     public boolean isPatch(String file) {
-        return !patches.isEmpty() && patches.contains(clean(file)) && !homes.containsKey(clean(file));
+        return !patches.isEmpty() && patches.contains(clean(file)) && !applyingFolders.containsKey(clean(file));
     }
 
     private void apply(String top) {
@@ -163,7 +163,7 @@ public final class Kustomizations {
     }
 
     private void home(String file, String top) {
-        homes.computeIfAbsent(file, name -> new LinkedHashSet<>()).add(top);
+        applyingFolders.computeIfAbsent(file, name -> new LinkedHashSet<>()).add(top);
     }
 
     private List<String> listed(String folder, MapNode root) {

@@ -20,7 +20,7 @@ public record MemberAddress(
     /**
      * A string in a workload, or in a ConfigMap that its pods read.
      *
-     * @param place the path up to the variable name, in the syntax of {@link Places}
+     * @param place the path up to the variable name, in the syntax of {@link FindingPaths}
      * @param variable the name of the variable; empty for other strings
      */
     public record Use(Workload workload, Document document, Node value, String place, String variable) {

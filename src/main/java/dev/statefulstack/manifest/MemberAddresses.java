@@ -219,7 +219,7 @@ public final class MemberAddresses {
         Matcher range = RANGE.matcher(text);
         StringBuilder rest = new StringBuilder(text);
         while (range.find()) {
-            int last = Math.min(Integer.parseInt(range.group(3)), Identity.MOST_REPLICAS);
+            int last = Math.min(Integer.parseInt(range.group(3)), Identity.MAX_REPLICAS);
             for (int i = Integer.parseInt(range.group(2)); i <= last; i++) {
                 token(
                         range.group(1) + i + range.group(4),

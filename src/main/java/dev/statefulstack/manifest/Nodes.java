@@ -147,16 +147,16 @@ public final class Nodes {
     }
 
     /** Whether the text is part of a key or a value at the node or below it. */
-    public static boolean holds(Node node, String text) {
+    public static boolean contains(Node node, String text) {
         if (node instanceof MapNode map) {
             for (MapNode.Entry entry : map.entries()) {
-                if (entry.key().text().contains(text) || holds(entry.value(), text)) {
+                if (entry.key().text().contains(text) || contains(entry.value(), text)) {
                     return true;
                 }
             }
         }
         for (Node item : items(node)) {
-            if (holds(item, text)) {
+            if (contains(item, text)) {
                 return true;
             }
         }

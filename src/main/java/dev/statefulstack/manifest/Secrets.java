@@ -5,7 +5,7 @@ public final class Secrets {
     private Secrets() {}
 
     /** Returns the name of the Secret that the object is, or that a controller creates from it; empty for other objects. */
-    public static String givenBy(Document document) {
+    public static String providedBy(Document document) {
         if (isCertificate(document)) {
             return Nodes.text(document.root(), "spec", "secretName");
         }

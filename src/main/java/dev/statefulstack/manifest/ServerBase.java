@@ -65,7 +65,7 @@ public abstract class ServerBase {
     }
 
     /** Whether the variable's value is unknown here: it may come from another object, or a shell sets it. */
-    public final boolean isUnseen(String name) {
+    public final boolean mayBeSetElsewhere(String name) {
         MapNode variable = variable(name);
         return isAssigned(name)
                 || (variable == null
@@ -93,7 +93,7 @@ public abstract class ServerBase {
     }
 
     /** Whether the variable or flag contains the pod's IP address, which changes when the pod is recreated. */
-    public final boolean isMadeFromAddress(String setting) {
+    public final boolean usesPodIp(String setting) {
         if (isAddress(setting)) {
             return true;
         }
@@ -123,7 +123,7 @@ public abstract class ServerBase {
     }
 
     /** Whether a PVC of the StatefulSet is mounted at the directory or at a parent. */
-    public final boolean keeps(String directory) {
+    public final boolean isOnPersistentVolume(String directory) {
         for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
             if ((directory + "/").startsWith(Nodes.text(mount, "mountPath") + "/")
                     && set.hasClaimTemplate(Nodes.text(mount, "name"))) {
@@ -138,7 +138,7 @@ public abstract class ServerBase {
      * changes the owner. An fsGroupChangePolicy without a user means that the cluster assigns user and group, as OpenShift
      * does.
      */
-    public final boolean lacksGroup() {
+    public final boolean lacksFsGroup() {
         String own = text("securityContext", "runAsUser");
         String user = own.isEmpty() ? podText("securityContext", "runAsUser") : own;
         boolean isGiven = user.isEmpty()
@@ -149,7 +149,7 @@ public abstract class ServerBase {
             return false;
         }
         for (MapNode init : set.initContainers()) {
-            if (Nodes.holds(init, "chown") || Nodes.holds(init, "chmod")) {
+            if (Nodes.contains(init, "chown") || Nodes.contains(init, "chmod")) {
                 return false;
             }
         }

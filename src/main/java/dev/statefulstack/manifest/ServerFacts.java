@@ -28,7 +28,7 @@ public interface ServerFacts {
     @Nullable
     Data data();
 
-    /** Matches its replication or peer discovery settings in what {@link Told} searches; null if unknown. */
+    /** Matches its replication or peer discovery settings in what {@link PodConfiguration} searches; null if unknown. */
     @Nullable
     Pattern joined();
 
@@ -67,14 +67,14 @@ public interface ServerFacts {
     /**
      * Readiness probes that succeed only if the cluster has a quorum.
      *
-     * @param questions substrings of such probes, in any image
+     * @param probeSubstrings substrings of such probes, in any image
      * @param path of such an HTTP probe, which counts only if the image or voter list identifies the system; empty for none
      */
-    record Readiness(List<String> questions, String path) {
+    record Readiness(List<String> probeSubstrings, String path) {
         public static final Readiness OF_ITSELF = new Readiness(List.of(), "");
 
         public Readiness {
-            questions = List.copyOf(questions);
+            probeSubstrings = List.copyOf(probeSubstrings);
         }
     }
 

@@ -28,11 +28,11 @@ public record ServiceDocument(Document document) {
 
     /** Whether it has a cluster IP, for which kubelets inject service link variables. */
     public boolean hasClusterIp() {
-        return !isHeadless() && !isAlias();
+        return !isHeadless() && !isExternalName();
     }
 
     /** Whether its type is ExternalName. */
-    public boolean isAlias() {
+    public boolean isExternalName() {
         return text("type").equals("ExternalName");
     }
 

@@ -80,7 +80,7 @@ public final class ApplyMojo extends StacksMojoBase {
         }
         // The user must see the plan before the question, also with mvn -q.
         Library.Outcome outcome = library.run(command, new LineStream(line -> show(asProperties(line))));
-        report(new Library.Outcome(outcome.exitCode(), "", outcome.remarks(), asProperties(outcome.failure())), null);
+        report(new Library.Outcome(outcome.exitCode(), "", outcome.warnings(), asProperties(outcome.failure())), null);
     }
 
     private void show(String line) {

@@ -40,9 +40,9 @@ public final class CheckMojo extends FolderMojoBase {
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = folderCommand("check");
         // The deprecated name of --fix-hint: the project may depend on an older library than the plugin.
-        command.addAll(List.of("--mend", isLostByClean() ? COMMITTED : mend()));
+        command.addAll(List.of("--mend", isInBuildDirectory() ? COMMITTED : fixHint()));
         String summary = run(library, command);
-        if (isLostByClean() && !summary.startsWith("no stacks")) {
+        if (isInBuildDirectory() && !summary.startsWith("no stacks")) {
             throw new MojoExecutionException("the goal check has nothing to compare with: outputDirectory is "
                     + outputDirectory()
                     + "\n  why: mvn clean deletes that directory, and it is not in version control,"
@@ -53,7 +53,7 @@ public final class CheckMojo extends FolderMojoBase {
     }
 
     /** Returns the generate command for the same working directory and execution. */
-    private String mend() {
+    private String fixHint() {
         MavenProject top = session().getTopLevelProject();
         StringBuilder command = new StringBuilder("mvn");
         Path pom = top.getFile().toPath();

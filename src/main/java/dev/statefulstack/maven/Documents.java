@@ -56,7 +56,7 @@ final class Documents {
     private static void replace(Path file, byte[] documents) throws IOException {
         Path folder = Objects.requireNonNull(file.getParent());
         Files.createDirectories(folder);
-        removeDrafts(folder, String.valueOf(file.getFileName()));
+        deleteTemporaryFiles(folder, String.valueOf(file.getFileName()));
         Path draft = folder.resolve("." + file.getFileName() + "." + UUID.randomUUID() + ".tmp");
         try {
             Files.write(draft, documents, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -67,7 +67,7 @@ final class Documents {
     }
 
     /** Deletes the temporary copies of this file that a killed build left behind. */
-    private static void removeDrafts(Path folder, String file) throws IOException {
+    private static void deleteTemporaryFiles(Path folder, String file) throws IOException {
         Pattern draft = Pattern.compile("\\." + Pattern.quote(file) + "\\.[0-9a-f-]{36}\\.tmp");
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path other : files) {

@@ -30,11 +30,11 @@ final class Executions {
     private static final List<String> GOALS = List.of("generate", "check");
 
     private final @Nullable Plugin plugin;
-    private final String own;
+    private final String executionId;
 
     Executions(MavenProject project, MojoExecution execution) {
         plugin = project.getPlugin(execution.getPlugin().getKey());
-        own = execution.getExecutionId();
+        executionId = execution.getExecutionId();
     }
 
     /**
@@ -42,18 +42,18 @@ final class Executions {
      *
      * @throws MojoExecutionException if there is one: each would delete what the other has written
      */
-    void refuseOneFolderForOtherStacks() throws MojoExecutionException {
+    void requireSeparateOutputDirectories() throws MojoExecutionException {
         if (plugin == null) {
             return;
         }
-        PluginExecution mine = plugin.getExecutionsAsMap().get(own);
+        PluginExecution mine = plugin.getExecutionsAsMap().get(executionId);
         Map<String, String> here = parameters(mine == null ? plugin.getConfiguration() : mine.getConfiguration());
         for (PluginExecution other : plugin.getExecutions()) {
             Map<String, String> there = parameters(other.getConfiguration());
             boolean writes = other.getGoals().stream().anyMatch(GOALS::contains);
             if (writes && !other.equals(mine) && same(FOLDER, here, there) && !sameStacks(here, there)) {
                 throw new MojoExecutionException(
-                        "the executions '" + own + "' and '" + other.getId() + "' have the same outputDirectory "
+                        "the executions '" + executionId + "' and '" + other.getId() + "' have the same outputDirectory "
                                 + here.getOrDefault(FOLDER, "(the default)") + " and different stacks: "
                                 + stacks(here) + ", and " + stacks(there)
                                 + "\n  why: each would delete what the other has written"

@@ -47,7 +47,7 @@ public abstract class FolderMojoBase extends StacksMojoBase {
     }
 
     /** Returns whether the output directory is inside the build directory, such as target. */
-    final boolean isLostByClean() {
+    final boolean isInBuildDirectory() {
         return outputDirectory
                 .toPath()
                 .normalize()
@@ -62,7 +62,7 @@ public abstract class FolderMojoBase extends StacksMojoBase {
                             + "\n  why: every YAML file in it would count as a manifest, including those in target and .git"
                             + "\n  fix: <outputDirectory>${project.basedir}/manifests</outputDirectory>");
         }
-        new Executions(project(), execution).refuseOneFolderForOtherStacks();
+        new Executions(project(), execution).requireSeparateOutputDirectories();
         List<String> command = command(name);
         command.addAll(List.of("--output", outputDirectory.getPath(), "--layout", layout));
         command.addAll(

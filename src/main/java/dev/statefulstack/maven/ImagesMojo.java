@@ -20,7 +20,7 @@ public final class ImagesMojo extends TextMojoBase {
     }
 
     @Override
-    List<String> more() {
+    List<String> extraOptions() {
         return pairs ? List.of("--pairs") : List.of();
     }
 }

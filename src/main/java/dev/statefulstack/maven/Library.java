@@ -35,10 +35,10 @@ final class Library implements AutoCloseable {
     /**
      * The result of a command.
      *
-     * @param remarks warnings and informational messages
+     * @param warnings warnings and informational messages
      * @param failure the error message; empty on success
      */
-    record Outcome(int exitCode, String out, String remarks, String failure) {}
+    record Outcome(int exitCode, String out, String warnings, String failure) {}
 
     private Library(URLClassLoader loader, String pluginVersion) {
         this.loader = loader;

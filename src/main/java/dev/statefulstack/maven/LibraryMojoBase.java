@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public abstract class LibraryMojoBase extends AbstractMojo {
     /** The exit code of a command that found a problem. */
-    private static final int WRONG = 1;
+    private static final int PROBLEM_FOUND = 1;
 
     /** Matches the option that an error message about invalid input names. */
     private static final Pattern OPTION = Pattern.compile("(?:option )?'?--([a-z]+(?:-[a-z]+)*)'?(?=:)");
@@ -77,7 +77,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
             getLog().info("skipped");
             return;
         }
-        try (Library library = Library.on(classPath(), own(), pluginVersion)) {
+        try (Library library = Library.on(classPath(), pluginClassPath(), pluginVersion)) {
             run(library);
         }
     }
@@ -92,9 +92,9 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     final String run(Library library, List<String> command) throws MojoExecutionException, MojoFailureException {
         Library.Outcome outcome = library.run(command);
         if (outcome.exitCode() != 0) {
-            tell(outcome);
+            logOutput(outcome);
         }
-        judge(outcome, null);
+        checkOutcome(outcome, null);
         return outcome.out();
     }
 
@@ -105,9 +105,9 @@ public abstract class LibraryMojoBase extends AbstractMojo {
      * @throws MojoFailureException if the command found a problem
      * @throws MojoExecutionException if the command could not run
      */
-    private void judge(Library.Outcome outcome, @Nullable File output)
+    private void checkOutcome(Library.Outcome outcome, @Nullable File output)
             throws MojoExecutionException, MojoFailureException {
-        log(outcome.remarks());
+        log(outcome.warnings());
         if (outcome.exitCode() == 0) {
             return;
         }
@@ -117,7 +117,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
             results().error(message);
             message = "see the messages above";
         }
-        if (outcome.exitCode() == WRONG) {
+        if (outcome.exitCode() == PROBLEM_FOUND) {
             throw new MojoFailureException(message);
         }
         throw new MojoExecutionException(
@@ -181,18 +181,18 @@ public abstract class LibraryMojoBase extends AbstractMojo {
     final void report(Library.Outcome outcome, @Nullable File output)
             throws MojoExecutionException, MojoFailureException {
         if (output == null) {
-            tell(outcome);
+            logOutput(outcome);
         } else {
             Documents.write(outcome.out(), output, mavenVersion);
         }
-        judge(outcome, output);
+        checkOutcome(outcome, output);
     }
 
     /**
      * Logs a command's output; after a failure as an error, which mvn -q also shows. The output is one message, so that Maven
      * adds no prefix to commands that users copy.
      */
-    private void tell(Library.Outcome outcome) throws MojoExecutionException {
+    private void logOutput(Library.Outcome outcome) throws MojoExecutionException {
         String text = outcome.out().isEmpty() ? "" : "\n" + outcome.out().stripTrailing();
         if (text.isEmpty()) {
             return;
@@ -238,7 +238,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return List.copyOf(files);
     }
 
-    private List<File> own() {
+    private List<File> pluginClassPath() {
         List<File> files = new ArrayList<>();
         for (Artifact artifact : pluginArtifacts) {
             files.add(artifact.getFile());

@@ -11,7 +11,7 @@ import org.apache.maven.plugin.logging.Log;
  */
 final class Results {
     /** The property of Java 19 and later, then the older one; without a terminal, the default charset. */
-    private static final Charset OF_LOG = Charset.forName(System.getProperty(
+    private static final Charset LOG_CHARSET = Charset.forName(System.getProperty(
             "stdout.encoding",
             System.getProperty("sun.stdout.encoding", Charset.defaultCharset().name())));
 
@@ -25,7 +25,7 @@ final class Results {
 
     /** Returns whether Maven can print the text, for example as the message of a failed goal. */
     boolean isPrintable(String text) {
-        return OF_LOG.newEncoder().canEncode(text);
+        return LOG_CHARSET.newEncoder().canEncode(text);
     }
 
     void info(String text) throws MojoExecutionException {

@@ -34,7 +34,7 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
 
     /** Returns the command with the options that select the sources of stacks. */
     final List<String> command(String name) throws MojoFailureException, MojoExecutionException {
-        refuseUncompiled();
+        requireCompiled();
         List<String> command = new ArrayList<>(List.of(name));
         if (providers.isEmpty()) {
             command.addAll(List.of("--classes", project().getBuild().getOutputDirectory()));
@@ -55,19 +55,19 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
     }
 
     /** Without its classes a project has no stacks, and all its manifests would count as left behind. */
-    private void refuseUncompiled() throws MojoFailureException, MojoExecutionException {
-        if (holds(Path.of(project().getBuild().getOutputDirectory()), ".class")) {
+    private void requireCompiled() throws MojoFailureException, MojoExecutionException {
+        if (containsFile(Path.of(project().getBuild().getOutputDirectory()), ".class")) {
             return;
         }
         for (String root : project().getCompileSourceRoots()) {
-            if (holds(Path.of(root), ".java")) {
+            if (containsFile(Path.of(root), ".java")) {
                 throw new MojoFailureException("the project is not compiled, so its stacks cannot be loaded"
                         + "\n  fix: run compile before the goal, as in mvn compile statefulstack:generate");
             }
         }
     }
 
-    private static boolean holds(Path folder, String ending) throws MojoExecutionException {
+    private static boolean containsFile(Path folder, String ending) throws MojoExecutionException {
         if (!Files.isDirectory(folder)) {
             return false;
         }

@@ -26,14 +26,14 @@ public abstract class TextMojoBase extends StacksMojoBase {
     }
 
     /** Options that only this goal has. */
-    List<String> more() {
+    List<String> extraOptions() {
         return List.of();
     }
 
     @Override
     final void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = command(name);
-        command.addAll(more());
+        command.addAll(extraOptions());
         for (String environment : items("environments", environments, "production")) {
             command.addAll(List.of("--environment", environment));
         }

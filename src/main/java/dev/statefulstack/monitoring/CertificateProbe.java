@@ -39,7 +39,7 @@ final class CertificateProbe {
 
     /** Returns a probe of the first client port with TLS, or null if there is none. */
     static @Nullable CertificateProbe of(Plan plan, Predicate<Port> hasTls) {
-        for (ServicePlan access : plan.parts().accesses()) {
+        for (ServicePlan access : plan.parts().services()) {
             for (Port port : access.ports()) {
                 if (access.kind() == ServicePlan.Kind.CLIENTS && hasTls.test(port)) {
                     return new CertificateProbe(plan, access.name(), port);
@@ -75,7 +75,7 @@ final class CertificateProbe {
     }
 
     Monitor.Endpoint endpoint() {
-        return new Monitor.Endpoint(PURPOSE, new Dns(plan.site()).service(service) + ":" + port.number());
+        return new Monitor.Endpoint(PURPOSE, new Dns(plan.target()).service(service) + ":" + port.number());
     }
 
     ConfigData config(String beforeTls) {

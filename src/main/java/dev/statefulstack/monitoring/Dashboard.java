@@ -23,7 +23,7 @@ final class Dashboard {
     /** @param own the label matchers that select the stack's metrics */
     static ConfigData of(Plan plan, String system, List<Panel> panels, String own) {
         String stack = plan.labels().stack();
-        String namespace = plan.site().namespace();
+        String namespace = plan.target().namespace();
         // One line per panel keeps the manifest readable in pull requests.
         StringJoiner lines = new StringJoiner(",\n    ");
         for (int i = 0; i < panels.size(); i++) {

@@ -22,7 +22,7 @@ final class KubernetesSignals {
     private final List<String> budgets = new ArrayList<>();
 
     KubernetesSignals(Plan plan) {
-        namespace = plan.site().namespace();
+        namespace = plan.target().namespace();
         for (Group group : plan.groups()) {
             if (Port.withRole(group.ports(), Port.Role.METRICS).equals(group.ports())
                     && plan.groups().size() > 1) {
@@ -41,8 +41,8 @@ final class KubernetesSignals {
                 claims.add(claim.name() + "-" + name + "-[0-9]+");
             }
         }
-        for (Safeguards guard : plan.parts().guards()) {
-            if (plan.hasBudget(guard)) {
+        for (Safeguards guard : plan.parts().safeguards()) {
+            if (plan.hasDisruptionBudget(guard)) {
                 budgets.add(guard.name());
             }
         }
@@ -123,7 +123,7 @@ final class KubernetesSignals {
         List<Panel> panels = new ArrayList<>();
         panels.add(new Panel("Pods ready", Panel.Unit.NUMBER, "{{statefulset}}{{deployment}}", ready()));
         if (!claims.isEmpty()) {
-            panels.add(new Panel("Disk used", Panel.Unit.SHARE, "{{persistentvolumeclaim}}", "1 - " + free()));
+            panels.add(new Panel("Disk used", Panel.Unit.RATIO, "{{persistentvolumeclaim}}", "1 - " + free()));
         }
         return panels;
     }

@@ -6,7 +6,7 @@ import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Watcher;
+import dev.statefulstack.plan.PrometheusSettings;
 import dev.statefulstack.yaml.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The monitoring of one stack: its system's signals, combined with those that all stacks share. */
 public final class Monitoring {
     private final Plan plan;
-    private final Watcher watcher;
+    private final PrometheusSettings prometheus;
     private final Signals signals;
     private final KubernetesSignals kubernetes;
     private final List<Exporter> exporters;
@@ -31,16 +31,16 @@ public final class Monitoring {
     private final @Nullable CertificateProbe probe;
 
     /** @param hasTls tests whether a client port uses TLS */
-    public Monitoring(Plan plan, Watcher watcher, Signals signals, Predicate<Port> hasTls) {
+    public Monitoring(Plan plan, PrometheusSettings watcher, Signals signals, Predicate<Port> hasTls) {
         this.plan = plan;
-        this.watcher = watcher;
+        this.prometheus = watcher;
         this.signals = signals;
         kubernetes = new KubernetesSignals(plan);
         exporters = new ArrayList<>(signals.exporters());
         probe = CertificateProbe.of(plan, hasTls);
 
-        List<ServicePlan> accesses = new ArrayList<>(plan.parts().accesses());
-        exporters.forEach(exporter -> accesses.add(exporter.access(plan.labels().stack())));
+        List<ServicePlan> accesses = new ArrayList<>(plan.parts().services());
+        exporters.forEach(exporter -> accesses.add(exporter.service(plan.labels().stack())));
         for (ServicePlan access : accesses) {
             for (Port port : access.ports()) {
                 if (port.role() == Port.Role.METRICS || signals.ports().contains(port.name())) {
@@ -54,7 +54,7 @@ public final class Monitoring {
             Exporter prober = probe.exporter();
             exporters.add(prober);
             endpoints.add(probe.endpoint());
-            services.add(prober.access(plan.labels().stack()).name());
+            services.add(prober.service(plan.labels().stack()).name());
             alerts.add(probe.alert());
         }
         alerts.addAll(0, kubernetes.alerts(services, probe != null));
@@ -68,15 +68,15 @@ public final class Monitoring {
 
     /** Returns whether an alert has this name, with or without the system's prefix. */
     public boolean hasAlert(String name) {
-        return alerts.stream().anyMatch(alert -> isCalled(alert, name));
+        return alerts.stream().anyMatch(alert -> hasName(alert, name));
     }
 
     /** Returns the plan with monitoring added. */
     public Plan plan() {
         // A system-specific option may already have added a monitor.
-        Set<String> scrapers = new TreeSet<>(watcher.namespaces());
-        Map<String, String> labels = new TreeMap<>(watcher.labels());
-        boolean hasOperator = watcher.hasOperator();
+        Set<String> scrapers = new TreeSet<>(prometheus.namespaces());
+        Map<String, String> labels = new TreeMap<>(prometheus.labels());
+        boolean hasOperator = prometheus.hasOperator();
         for (Monitor earlier : plan.parts().monitors()) {
             scrapers.addAll(earlier.scrapers());
             if (earlier.labels() != null) {
@@ -89,28 +89,28 @@ public final class Monitoring {
 
         List<ConfigData> configs = new ArrayList<>();
         if (probe != null) {
-            configs.add(probe.config(signals.beforeTls()));
+            configs.add(probe.config(signals.startTls()));
         }
-        if (!watcher.hasOperator()) {
-            configs.add(ByHand.of(plan, monitor, List.copyOf(services)));
+        if (!prometheus.hasOperator()) {
+            configs.add(StandaloneConfig.of(plan, monitor, List.copyOf(services)));
         }
-        if (watcher.hasDashboard() && !signals.panels().isEmpty()) {
+        if (prometheus.hasDashboard() && !signals.panels().isEmpty()) {
             List<Panel> panels = new ArrayList<>(kubernetes.panels());
             panels.addAll(signals.panels());
-            configs.add(Dashboard.of(plan, signals.title(), panels, own()));
+            configs.add(Dashboard.of(plan, signals.title(), panels, labelMatchers()));
         }
         return plan.withMonitor(monitor, configs);
     }
 
     /** By Service, not by job: without the Prometheus Operator, each port is a job. */
-    private String own() {
+    private String labelMatchers() {
         return kubernetes.select("service", List.copyOf(services));
     }
 
     private List<Object> ruleGroups() {
         List<Object> rules = new ArrayList<>();
         for (Alert alert : alerts) {
-            if (watcher.leftOut().stream().noneMatch(name -> isCalled(alert, name))) {
+            if (prometheus.disabledAlerts().stream().noneMatch(name -> hasName(alert, name))) {
                 rules.add(rule(alert));
             }
         }
@@ -118,14 +118,14 @@ public final class Monitoring {
     }
 
     private Object rule(Alert alert) {
-        String namespace = plan.site().namespace();
-        String query = alert.query().replace(Signals.OWN, own());
+        String namespace = plan.target().namespace();
+        String query = alert.query().replace(Signals.OWN, labelMatchers());
         Map<String, String> labels = new TreeMap<>();
         labels.put("namespace", namespace);
         labels.put("stack", plan.labels().stack());
         labels.put("severity", alert.severity());
         // Prometheus reads each value as a template.
-        watcher.alertLabels().forEach((name, value) -> labels.put(name, value.replaceAll("\\{\\{+", "{{ \"$0\" }}")));
+        prometheus.alertLabels().forEach((name, value) -> labels.put(name, value.replaceAll("\\{\\{+", "{{ \"$0\" }}")));
         return Json.object(
                 "alert",
                 name(alert),
@@ -138,20 +138,20 @@ public final class Monitoring {
                 "annotations",
                 Json.object(
                         "summary",
-                        id() + ": " + alert.means(),
+                        id() + ": " + alert.summary(),
                         "description",
-                        alert.next() + " To diagnose: statefulstack doctor -n " + namespace + " --ask-servers"));
+                        alert.description() + " To diagnose: statefulstack doctor -n " + namespace + " --ask-servers"));
     }
 
     private String id() {
-        return plan.site().namespace() + "/" + plan.labels().stack();
+        return plan.target().namespace() + "/" + plan.labels().stack();
     }
 
     private String name(Alert alert) {
         return signals.title() + alert.name();
     }
 
-    private boolean isCalled(Alert alert, String name) {
+    private boolean hasName(Alert alert, String name) {
         return name.equals(alert.name()) || name.equals(name(alert));
     }
 }

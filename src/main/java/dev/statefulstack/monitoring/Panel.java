@@ -15,7 +15,7 @@ public record Panel(String title, Unit unit, String legend, String query) {
         BYTES_PER_SECOND("Bps"),
         SECONDS("s"),
         MILLISECONDS("ms"),
-        SHARE("percentunit");
+        RATIO("percentunit");
 
         final String id;
 

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param title the system's display name, which is also the prefix of its alert names
  * @param ports the names of member ports that serve metrics but have another role
- * @param beforeTls the STARTTLS exchange, as the blackbox exporter's {@code query_response}; empty for none
+ * @param startTls the STARTTLS exchange, as the blackbox exporter's {@code query_response}; empty for none
  */
 public record Signals(
         String title,
@@ -16,7 +16,7 @@ public record Signals(
         List<Panel> panels,
         List<Exporter> exporters,
         List<String> ports,
-        String beforeTls) {
+        String startTls) {
     /** The placeholder in a query for the label matchers that select this stack's metrics. */
     public static final String OWN = "$own";
 

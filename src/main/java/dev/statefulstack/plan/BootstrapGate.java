@@ -85,21 +85,21 @@ public record BootstrapGate(String hasData, String serverPort, String hasJoined,
             groups.add(hasVolume ? gate(group, configMap, isWitness.test(group)) : group);
         }
         Plan.Parts parts = plan.parts();
-        List<ConfigData> configs = new ArrayList<>(parts.configs());
+        List<ConfigData> configs = new ArrayList<>(parts.configMaps());
         Map<String, String> files = new TreeMap<>();
         files.put("gate.sh", Template.load("gate/gate.sh").fill());
-        files.put("system.sh", system(gated, isWitness, new Dns(plan.site())));
+        files.put("system.sh", system(gated, isWitness, new Dns(plan.target())));
         // In place, so that scaling restarts no pod.
         configs.add(new ConfigData(configMap, files).inPlace());
         return new Plan(
-                plan.site(),
+                plan.target(),
                 plan.labels(),
                 plan.placement(),
                 plan.protection(),
                 new Plan.Parts(
                         groups,
-                        services(parts.accesses(), gated),
-                        guards(parts.guards(), gated),
+                        services(parts.services(), gated),
+                        safeguards(parts.safeguards(), gated),
                         configs,
                         parts.tasks(),
                         parts.monitors(),
@@ -152,14 +152,14 @@ public record BootstrapGate(String hasData, String serverPort, String hasJoined,
                         server.resources(),
                         server.security()),
                 new Storage(storage.claims(), storage.scratch(), files, storage.copies(), storage.keystore()),
-                isWitness ? group.lifecycle() : patient(group.lifecycle()),
+                isWitness ? group.lifecycle() : withLongStartup(group.lifecycle()),
                 group.zone(),
                 group.labels(),
                 group.wave());
     }
 
     /** Keeps the probes from restarting a member that waits. */
-    private static Lifecycle patient(Lifecycle lifecycle) {
+    private static Lifecycle withLongStartup(Lifecycle lifecycle) {
         Lifecycle.Probes probes = lifecycle.probes();
         Probe startup = probes.startup();
         if (startup == null && probes.liveness() != null) {
@@ -170,7 +170,7 @@ public record BootstrapGate(String hasData, String serverPort, String hasJoined,
         }
         return new Lifecycle(
                 lifecycle.start(),
-                lifecycle.before(),
+                lifecycle.initContainers(),
                 new Lifecycle.Probes(startup, probes.readiness(), probes.liveness()),
                 lifecycle.stop(),
                 lifecycle.minReady());
@@ -188,7 +188,7 @@ public record BootstrapGate(String hasData, String serverPort, String hasJoined,
         return services;
     }
 
-    private static List<Safeguards> guards(List<Safeguards> all, List<Group> gated) {
+    private static List<Safeguards> safeguards(List<Safeguards> all, List<Group> gated) {
         List<Safeguards> guards = new ArrayList<>();
         for (Safeguards guard : all) {
             List<Port> ports = covers(guard.role(), gated) ? withPort(guard.ports()) : guard.ports();
@@ -197,7 +197,7 @@ public record BootstrapGate(String hasData, String serverPort, String hasJoined,
         return guards;
     }
 
-    private static boolean covers(Role role, List<Group> gated) {
+    private static boolean covers(PodRole role, List<Group> gated) {
         for (Group group : gated) {
             if (role.covers(group.identity().role())) {
                 return true;

@@ -89,17 +89,17 @@ public record ClientNeeds(
     }
 
     private String named() {
-        return isUsual() ? "" : " (" + protocol + ")";
+        return isDefaultProtocol() ? "" : " (" + protocol + ")";
     }
 
     /** Returns whether clients use this protocol by default. */
-    private boolean isUsual() {
+    private boolean isDefaultProtocol() {
         boolean hasMechanisms = users != null && users.values().stream().anyMatch(user -> user.mechanism != null);
         return protocol == null || (!encrypted && !hasMechanisms);
     }
 
     /** Returns whether the text contains the name of a non-default protocol. */
     public boolean isNamedIn(String text) {
-        return protocol != null && !isUsual() && text.contains(protocol);
+        return protocol != null && !isDefaultProtocol() && text.contains(protocol);
     }
 }

@@ -54,11 +54,11 @@ public final class ClientView implements Env.Source {
      * @param needs returns the connection details of a port
      */
     public static @Nullable ClientView of(Plan plan, Function<Port, ClientNeeds> needs) {
-        ServicePlan access = access(plan);
+        ServicePlan access = clientService(plan);
         if (access == null) {
             return null;
         }
-        Dns dns = new Dns(plan.site());
+        Dns dns = new Dns(plan.target());
         List<String> hosts = new ArrayList<>();
         for (Group group : plan.groups()) {
             if (group.kind() == Group.Kind.STATEFUL
@@ -73,13 +73,13 @@ public final class ClientView implements Env.Source {
                 hosts,
                 access.ports(),
                 access.ports().get(0),
-                plan.site().namespace(),
+                plan.target().namespace(),
                 needs);
     }
 
-    private static @Nullable ServicePlan access(Plan plan) {
+    private static @Nullable ServicePlan clientService(Plan plan) {
         for (ServicePlan.Kind kind : List.of(ServicePlan.Kind.CLIENTS, ServicePlan.Kind.BACKENDS)) {
-            for (ServicePlan access : plan.parts().accesses()) {
+            for (ServicePlan access : plan.parts().services()) {
                 if (access.kind() == kind && !access.ports().isEmpty()) {
                     return access;
                 }
@@ -195,7 +195,7 @@ public final class ClientView implements Env.Source {
             throw new IllegalStateException(
                     this + " has no CA" + (needs.encrypted() ? "" : ", because it is not encrypted") + options());
         }
-        return ofOther(needs.ca());
+        return withNamespace(needs.ca());
     }
 
     /**
@@ -205,7 +205,7 @@ public final class ClientView implements Env.Source {
      * @throws IllegalArgumentException if the stack has no such user
      */
     public Env.SecretKey password(String user) {
-        return ofOther(find(user).password());
+        return withNamespace(find(user).password());
     }
 
     /**
@@ -243,7 +243,7 @@ public final class ClientView implements Env.Source {
     }
 
     /** Records the Secret's namespace, so that a use from another namespace can be reported. */
-    private Env.SecretKey ofOther(Env.SecretKey key) {
+    private Env.SecretKey withNamespace(Env.SecretKey key) {
         return key.in(namespace);
     }
 

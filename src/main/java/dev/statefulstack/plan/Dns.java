@@ -10,15 +10,15 @@ import java.util.Locale;
  * <p>Manifests always use fully qualified names. They have five dots, so resolvers skip the search list; they work from every
  * namespace; and certificates can contain them. Source: Kubernetes DNS specification; kubelet {@code ndots:5}.
  */
-public record Dns(TargetCluster site) {
+public record Dns(TargetCluster target) {
     /** {@code kafka.production.svc.cluster.local}. */
     public String service(String service) {
-        return shortService(service) + "." + site.clusterDomain();
+        return shortService(service) + "." + target.clusterDomain();
     }
 
     /** {@code kafka.production.svc}: certificates list this name in addition to the full one. */
     public String shortService(String service) {
-        return service + "." + site.namespace() + ".svc";
+        return service + "." + target.namespace() + ".svc";
     }
 
     /** {@code kafka-0.kafka-headless.production.svc.cluster.local}. */
@@ -44,7 +44,7 @@ public record Dns(TargetCluster site) {
             names.add(shortMember("*", shortService(members)));
         }
         for (String service : services) {
-            String inOtherNamespaces = service + "." + site.namespace();
+            String inOtherNamespaces = service + "." + target.namespace();
             names.addAll(List.of(service(service), shortService(service), inOtherNamespaces, service));
         }
         return names;

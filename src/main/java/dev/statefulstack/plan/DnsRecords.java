@@ -14,20 +14,20 @@ public final class DnsRecords {
 
     private DnsRecords(Plan plan) {
         this.plan = plan;
-        this.dns = new Dns(plan.site());
+        this.dns = new Dns(plan.target());
     }
 
     public static List<DnsRecord> of(Plan plan) {
         DnsRecords records = new DnsRecords(plan);
-        for (ServicePlan access : plan.parts().accesses()) {
+        for (ServicePlan access : plan.parts().services()) {
             switch (access.kind()) {
                 case MEMBERS -> records.addMembers(access);
                 case BACKENDS -> records.addBackends(access, plan.members(access.role()));
-                case CLIENTS, OUTSIDE -> records.addClients(access);
+                case CLIENTS, EXTERNAL -> records.addClients(access);
             }
         }
         for (Exporter exporter : plan.exporters()) {
-            records.addBackends(exporter.access(plan.labels().stack()), 1);
+            records.addBackends(exporter.service(plan.labels().stack()), 1);
         }
         return List.copyOf(records.records);
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** An environment variable of a container. */
 public record Env(String name, Source source) {
     /** The variable that holds the pod's name. Later variables can reference it. */
-    public static final String OWN_NAME = "POD_NAME";
+    public static final String POD_NAME = "POD_NAME";
 
     /** The source of a variable's value. {@link Peers} and {@link ClientView} are resolved to strings in the manifest. */
     public sealed interface Source permits Text, Self, SecretKey, ConfigKey, Peers, ClientView {}
@@ -101,8 +101,8 @@ public record Env(String name, Source source) {
         return new Env(name, new Text(text));
     }
 
-    /** Returns the variable {@link #OWN_NAME}. */
-    public static Env ownName() {
-        return new Env(OWN_NAME, Self.NAME);
+    /** Returns the variable {@link #POD_NAME}. */
+    public static Env podName() {
+        return new Env(POD_NAME, Self.NAME);
     }
 }

@@ -34,7 +34,7 @@ public record Exporter(Task pod, Port port) {
     }
 
     /** Returns the exporter's Service. Its other objects have the same name. */
-    public ServicePlan access(String stack) {
-        return new ServicePlan(Task.name(stack, pod.purpose()), ServicePlan.Kind.BACKENDS, Role.ALL, List.of(port));
+    public ServicePlan service(String stack) {
+        return new ServicePlan(Task.name(stack, pod.purpose()), ServicePlan.Kind.BACKENDS, PodRole.ALL, List.of(port));
     }
 }

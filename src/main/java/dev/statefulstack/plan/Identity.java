@@ -7,29 +7,29 @@ import java.util.List;
  * The names, ordinals and IDs of one group's members.
  *
  * @param group the group's name; members are named {@code <group>-<ordinal>}
- * @param role distinguishes the group from the stack's other groups; {@link Role#ALL} if it is the only one
+ * @param role distinguishes the group from the stack's other groups; {@link PodRole#ALL} if it is the only one
  * @param headless the headless Service that gives members their DNS names; groups may share one
  * @param idBase the ID of the member with ordinal 0; the other IDs are consecutive
  */
-public record Identity(String group, Role role, String headless, int replicas, int firstOrdinal, int idBase) {
+public record Identity(String group, PodRole role, String headless, int replicas, int firstOrdinal, int idBase) {
     /** No supported system runs more members in one group, so a larger number is probably a typo. */
-    public static final int MOST_REPLICAS = 1000;
+    public static final int MAX_REPLICAS = 1000;
 
     /** Expands to the pod's name in environment variables and arguments. */
-    private static final String OWN_NAME = "$(" + Env.OWN_NAME + ")";
+    private static final String OWN_NAME = "$(" + Env.POD_NAME + ")";
 
     /** Members whose ids are their ordinals. */
-    public Identity(String group, Role role, String headless, int replicas, int firstOrdinal) {
+    public Identity(String group, PodRole role, String headless, int replicas, int firstOrdinal) {
         this(group, role, headless, replicas, firstOrdinal, 0);
     }
 
     /** The only group of a stack. */
     public static Identity only(String stack, int replicas, int firstOrdinal) {
-        return new Identity(stack, Role.ALL, headless(stack), replicas, firstOrdinal);
+        return new Identity(stack, PodRole.ALL, headless(stack), replicas, firstOrdinal);
     }
 
     /** The same members with another role. */
-    public Identity withRole(Role other) {
+    public Identity withRole(PodRole other) {
         return new Identity(group, other, headless, replicas, firstOrdinal, idBase);
     }
 

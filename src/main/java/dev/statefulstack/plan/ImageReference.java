@@ -59,7 +59,7 @@ public record ImageReference(
     }
 
     private static boolean isWord(String text) {
-        return !text.isEmpty() && text.length() <= 128 && Names.holdsOnly(text, "._-");
+        return !text.isEmpty() && text.length() <= 128 && Names.containsOnly(text, "._-");
     }
 
     /** Matches an algorithm and a hexadecimal hash, such as {@code sha256:} and 64 digits. */

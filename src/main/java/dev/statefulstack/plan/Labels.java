@@ -35,34 +35,34 @@ public record Labels(
     public static final String MANAGER = "statefulstack";
 
     /** The prefix of statefulstack's label and annotation keys. */
-    public static final String OWN = "statefulstack.dev/";
+    public static final String PREFIX = "statefulstack.dev/";
 
     /** Marks the Services that Prometheus scrapes, because other Services select the same pods. */
-    public static final String SCRAPE = OWN + "scrape";
+    public static final String SCRAPE = PREFIX + "scrape";
 
     /**
      * The stack's name, on Services with {@link #SCRAPE}. {@link #INSTANCE} cannot serve there: Argo CD's label tracking
      * overwrites it with the Application's name.
      */
-    public static final String STACK = OWN + "stack";
+    public static final String STACK = PREFIX + "stack";
 
     /** The label that running members set on their own pods, so no pod template has it. Services may select it. */
-    public static final String STATE = OWN + "state";
+    public static final String STATE = PREFIX + "state";
 
     /** The {@link #STATE} of the member that accepts writes. A new primary removes it from the old one. */
     public static final String PRIMARY = "primary";
 
     /** The annotation of a StatefulSet that reuses the volumes of a Helm release. Its value is the release name. */
-    public static final String TAKES_OVER = OWN + "takes-over";
+    public static final String TAKES_OVER = PREFIX + "takes-over";
 
     /** Annotates the objects of a development environment, so that {@code plan} recognizes them. */
-    public static final String DEVELOPMENT = OWN + "development";
+    public static final String DEVELOPMENT = PREFIX + "development";
 
     /** The pod annotation that triggers a rolling restart when the configuration changes. */
     public static final String CONFIG_CHECKSUM = "statefulstack.dev/config-checksum";
 
     /** The annotation of a ConfigMap that is named by its content: its name without the hash. */
-    public static final String BASE_NAME = OWN + "base-name";
+    public static final String BASE_NAME = PREFIX + "base-name";
 
     /** With the value {@code disabled}, this annotation exempts an object from Flux's post-build substitution. */
     public static final String FLUX_SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute";
@@ -78,7 +78,7 @@ public record Labels(
     public static boolean isComputed(String key) {
         return switch (key) {
             case NAME, INSTANCE, COMPONENT, VERSION, MANAGED_BY -> true;
-            default -> key.startsWith(OWN);
+            default -> key.startsWith(PREFIX);
         };
     }
 
@@ -88,7 +88,7 @@ public record Labels(
     }
 
     /** The labels that select the pods of a role. Never the version: a StatefulSet's selector cannot change. */
-    public Map<String, String> selector(Role role) {
+    public Map<String, String> selector(PodRole role) {
         Map<String, String> labels = new TreeMap<>(role.labels());
         labels.put(NAME, system);
         labels.put(INSTANCE, instance());
@@ -111,7 +111,7 @@ public record Labels(
     }
 
     /** Returns the labels of a StatefulSet or Deployment. Only it has the version label, so that an upgrade changes few lines. */
-    public Map<String, String> ofWorkload(Role role) {
+    public Map<String, String> ofWorkload(PodRole role) {
         Map<String, String> labels = all(role);
         if (version != null) {
             labels.put(VERSION, version);
@@ -120,7 +120,7 @@ public record Labels(
     }
 
     /** The labels that an object or a pod of the role carries. */
-    public Map<String, String> all(Role role) {
+    public Map<String, String> all(PodRole role) {
         Map<String, String> labels = new TreeMap<>(extra);
         labels.putAll(selector(role));
         labels.put(MANAGED_BY, MANAGER);

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * How members start, are probed, and stop.
  *
- * @param before the init containers, in order
+ * @param initContainers the init containers, in order
  * @param minReady seconds that a member must be ready before the next one is replaced
  */
-public record Lifecycle(Start start, List<Container.Step> before, Probes probes, Stop stop, int minReady) {
+public record Lifecycle(Start start, List<Container.Step> initContainers, Probes probes, Stop stop, int minReady) {
     public Lifecycle {
-        before = List.copyOf(before);
+        initContainers = List.copyOf(initContainers);
     }
 
     /** Without init containers. */
@@ -46,9 +46,9 @@ public record Lifecycle(Start start, List<Container.Step> before, Probes probes,
      *
      * @param grace the termination grace period in seconds
      * @param hook the preStop hook, or null
-     * @param unhealthy the grace period after a failed probe. Such a member has nothing to hand over, so it can be shorter
+     * @param probeFailureGrace the grace period after a failed probe. Such a member has nothing to hand over, so it can be shorter
      */
-    public record Stop(int grace, @Nullable Hook hook, int unhealthy) {
+    public record Stop(int grace, @Nullable Hook hook, int probeFailureGrace) {
         /** With the same grace period after a failed probe. */
         public Stop(int grace, @Nullable Hook hook) {
             this(grace, hook, grace);

@@ -27,22 +27,22 @@ public final class MemberList {
                     new Storage(storage.claims(), storage.scratch(), files, storage.copies(), storage.keystore())));
         }
         StringBuilder hosts = new StringBuilder();
-        members.members(new Dns(plan.site()))
+        members.members(new Dns(plan.target()))
                 .forEach(member -> hosts.append(member.host()).append('\n'));
         Plan.Parts parts = plan.parts();
-        List<ConfigData> configs = new ArrayList<>(parts.configs());
+        List<ConfigData> configs = new ArrayList<>(parts.configMaps());
         if (plan.groups().stream().anyMatch(group -> group.identity().equals(members))) {
             configs.add(new ConfigData(configMap, Collections.singletonMap(KEY, hosts.toString())).inPlace());
         }
         return new Plan(
-                plan.site(),
+                plan.target(),
                 plan.labels(),
                 plan.placement(),
                 plan.protection(),
                 new Plan.Parts(
                         groups,
-                        parts.accesses(),
-                        parts.guards(),
+                        parts.services(),
+                        parts.safeguards(),
                         configs,
                         parts.tasks(),
                         parts.monitors(),

@@ -53,7 +53,7 @@ public record Monitor(
     }
 
     /** Returns whether Prometheus scrapes this port, whatever its role. */
-    public boolean reads(Port port) {
+    public boolean scrapes(Port port) {
         return endpoints.contains(new Endpoint(port.name(), null));
     }
 }

@@ -94,7 +94,7 @@ public final class Names {
                 || !isAlphanumeric(text.charAt(text.length() - 1))) {
             return false;
         }
-        return holdsOnly(text, "-_.");
+        return containsOnly(text, "-_.");
     }
 
     /**
@@ -105,7 +105,7 @@ public final class Names {
         if (text.isEmpty() || isDigit(text.charAt(0)) || text.equals(".") || text.startsWith("..")) {
             return false;
         }
-        return holdsOnly(text, "-_.");
+        return containsOnly(text, "-_.");
     }
 
     /** A name that {@link KubernetesVersion#ANY_ENV_NAME} and later accept: printable ASCII without {@code =}. */
@@ -124,11 +124,11 @@ public final class Names {
         if (text.isEmpty() || text.length() > SUBDOMAIN || text.equals(".") || text.startsWith("..")) {
             return false;
         }
-        return holdsOnly(text, "-_.");
+        return containsOnly(text, "-_.");
     }
 
     /** Whether the text contains only ASCII letters, digits and characters of {@code others}. */
-    public static boolean holdsOnly(String text, String others) {
+    public static boolean containsOnly(String text, String others) {
         for (int i = 0; i < text.length(); i++) {
             if (!isAlphanumeric(text.charAt(i)) && others.indexOf(text.charAt(i)) < 0) {
                 return false;

@@ -19,7 +19,7 @@ public record Placement(
         @Nullable String serviceAccount,
         List<String> pullSecrets,
         @Nullable String priorityClass,
-        Rights rights) {
+        Rbac rbac) {
     /** Whether members must be spread evenly over zones. */
     public enum ZoneSpread {
         /** As even as capacity allows. */
@@ -35,7 +35,7 @@ public record Placement(
     }
 
     /** Grants these permissions to the user's ServiceAccount, or else to a new one with this name. */
-    Placement withRights(String account, List<Rights.Grant> grants) {
+    Placement withRbac(String account, List<Rbac.Grant> grants) {
         return new Placement(
                 nodeSelector,
                 tolerations,
@@ -43,6 +43,6 @@ public record Placement(
                 serviceAccount == null ? account : serviceAccount,
                 pullSecrets,
                 priorityClass,
-                new Rights(serviceAccount == null, grants));
+                new Rbac(serviceAccount == null, grants));
     }
 }

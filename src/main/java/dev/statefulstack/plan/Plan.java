@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The complete, computed description of a stack, between its options and its Kubernetes objects. Unrelated to the command {@code plan}. */
-public record Plan(TargetCluster site, Labels labels, Placement placement, Protection protection, Parts parts) {
+public record Plan(TargetCluster target, Labels labels, Placement placement, Protection protection, Parts parts) {
     /**
      * The components of the stack.
      *
-     * @param accesses the Services in output order: headless first, then client Services
-     * @param guards the PodDisruptionBudgets and NetworkPolicies
+     * @param services the Services in output order: headless first, then client Services
+     * @param safeguards the PodDisruptionBudgets and NetworkPolicies
      */
     public record Parts(
             List<Group> groups,
-            List<ServicePlan> accesses,
-            List<Safeguards> guards,
-            List<ConfigData> configs,
+            List<ServicePlan> services,
+            List<Safeguards> safeguards,
+            List<ConfigData> configMaps,
             List<Task> tasks,
             List<Monitor> monitors,
             List<Certificate> certificates) {
@@ -27,9 +27,9 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
 
         public Parts {
             groups = List.copyOf(groups);
-            accesses = List.copyOf(accesses);
-            guards = List.copyOf(guards);
-            configs = List.copyOf(configs);
+            services = List.copyOf(services);
+            safeguards = List.copyOf(safeguards);
+            configMaps = List.copyOf(configMaps);
             tasks = List.copyOf(tasks);
             monitors = List.copyOf(monitors);
             certificates = List.copyOf(certificates);
@@ -39,11 +39,11 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     /**
      * Which safeguards are enabled.
      *
-     * @param budgets whether to generate PodDisruptionBudgets
+     * @param disruptionBudgets whether to generate PodDisruptionBudgets
      * @param networkPolicies whether to generate NetworkPolicies
      * @param clients the only pods that may connect to client ports; empty for all pods
      */
-    public record Protection(boolean budgets, boolean networkPolicies, List<Client> clients) {
+    public record Protection(boolean disruptionBudgets, boolean networkPolicies, List<Client> clients) {
         public Protection {
             clients = List.copyOf(clients);
         }
@@ -63,12 +63,12 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     }
 
     /** Returns the given ports that Prometheus scrapes. */
-    public List<Port> measured(List<Port> ports) {
+    public List<Port> scrapedPorts(List<Port> ports) {
         List<Port> measured = new ArrayList<>();
         for (Port port : ports) {
             boolean isRead = port.role() == Port.Role.METRICS;
             for (Monitor monitor : parts.monitors()) {
-                isRead |= monitor.reads(port);
+                isRead |= monitor.scrapes(port);
             }
             if (isRead) {
                 measured.add(port);
@@ -78,25 +78,25 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     }
 
     /** Returns whether the pods get a PodDisruptionBudget. For a single pod, it would either block every drain or protect nothing. */
-    public boolean hasBudget(Safeguards guard) {
-        return protection.budgets() && members(guard.role()) > 1;
+    public boolean hasDisruptionBudget(Safeguards guard) {
+        return protection.disruptionBudgets() && members(guard.role()) > 1;
     }
 
     /** Returns a copy with only this monitor, and with additional ConfigMaps that restart no pod. */
     public Plan withMonitor(Monitor monitor, List<ConfigData> configs) {
         Parts with = new Parts(
                 parts.groups(),
-                parts.accesses(),
-                parts.guards(),
-                joined(parts.configs(), configs),
+                parts.services(),
+                parts.safeguards(),
+                concat(parts.configMaps(), configs),
                 parts.tasks(),
                 List.of(monitor),
                 parts.certificates());
-        return new Plan(site, labels, placement, protection, with);
+        return new Plan(target, labels, placement, protection, with);
     }
 
     /** Returns the number of members that the role covers. */
-    public int members(Role role) {
+    public int members(PodRole role) {
         int members = 0;
         for (Group group : groups()) {
             members += role.covers(group.identity().role()) ? group.identity().replicas() : 0;
@@ -111,11 +111,11 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
      * @param checksum the checksum of all content that requires a restart
      */
     public Plan withRollingConfig(ConfigData config, String checksum) {
-        List<ConfigData> configs = new ArrayList<>(parts.configs());
+        List<ConfigData> configs = new ArrayList<>(parts.configMaps());
         configs.add(config);
-        Plan with = with(groups(), parts.accesses(), configs, parts.tasks(), parts.certificates());
+        Plan with = with(groups(), parts.services(), configs, parts.tasks(), parts.certificates());
         return new Plan(
-                site, labels.withPodAnnotation(Labels.CONFIG_CHECKSUM, checksum), placement, protection, with.parts);
+                target, labels.withPodAnnotation(Labels.CONFIG_CHECKSUM, checksum), placement, protection, with.parts);
     }
 
     /** Merges another plan into this one. Their names and roles must differ. */
@@ -126,16 +126,16 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
         more.groups().forEach(group -> groups.add(group.withLabels(labels.forMembersOf(other.labels))));
         Parts all = new Parts(
                 groups,
-                joined(parts.accesses(), more.accesses()),
-                joined(parts.guards(), more.guards()),
-                joined(parts.configs(), more.configs()),
-                joined(parts.tasks(), more.tasks()),
-                joined(parts.monitors(), more.monitors()),
-                joined(parts.certificates(), more.certificates()));
-        return new Plan(site, labels, placement, protection, all);
+                concat(parts.services(), more.services()),
+                concat(parts.safeguards(), more.safeguards()),
+                concat(parts.configMaps(), more.configMaps()),
+                concat(parts.tasks(), more.tasks()),
+                concat(parts.monitors(), more.monitors()),
+                concat(parts.certificates(), more.certificates()));
+        return new Plan(target, labels, placement, protection, all);
     }
 
-    private static <T> List<T> joined(List<T> first, List<T> second) {
+    private static <T> List<T> concat(List<T> first, List<T> second) {
         List<T> all = new ArrayList<>(first);
         all.addAll(second);
         return all;
@@ -143,9 +143,9 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
 
     /** The same plan without Services of the kind. */
     public Plan without(ServicePlan.Kind kind) {
-        List<ServicePlan> accesses = new ArrayList<>(parts.accesses());
+        List<ServicePlan> accesses = new ArrayList<>(parts.services());
         accesses.removeIf(access -> access.kind() == kind);
-        return with(groups(), accesses, parts.configs(), parts.tasks(), parts.certificates());
+        return with(groups(), accesses, parts.configMaps(), parts.tasks(), parts.certificates());
     }
 
     /** Returns a copy whose groups run as Deployments. */
@@ -159,8 +159,8 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     public Plan withService(ServicePlan service) {
         return with(
                 groups(),
-                joined(parts.accesses(), List.of(service)),
-                parts.configs(),
+                concat(parts.services(), List.of(service)),
+                parts.configMaps(),
                 parts.tasks(),
                 parts.certificates());
     }
@@ -169,11 +169,11 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
      * Returns a copy whose members have these RBAC permissions. Without grants, pods name the default ServiceAccount explicitly, because
      * removing the field would keep the previous one.
      */
-    public Plan withRights(List<Rights.Grant> grants) {
+    public Plan withRbac(List<Rbac.Grant> grants) {
         return new Plan(
-                site,
+                target,
                 labels,
-                placement.withRights(grants.isEmpty() ? "default" : labels.stack(), grants),
+                placement.withRbac(grants.isEmpty() ? "default" : labels.stack(), grants),
                 protection,
                 parts);
     }
@@ -181,34 +181,34 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
     /** Returns a copy whose NetworkPolicies also let members reach each other on these ports. */
     public Plan withPeerPorts(PortRange range) {
         List<Safeguards> guards = new ArrayList<>();
-        for (Safeguards guard : parts.guards()) {
-            List<PortRange> ranges = joined(guard.peerRanges(), List.of(range));
+        for (Safeguards guard : parts.safeguards()) {
+            List<PortRange> ranges = concat(guard.peerRanges(), List.of(range));
             guards.add(new Safeguards(guard.name(), guard.role(), guard.ports(), ranges, guard.maxUnavailable()));
         }
         Parts with = new Parts(
                 groups(),
-                parts.accesses(),
+                parts.services(),
                 guards,
-                parts.configs(),
+                parts.configMaps(),
                 parts.tasks(),
                 parts.monitors(),
                 parts.certificates());
-        return new Plan(site, labels, placement, protection, with);
+        return new Plan(target, labels, placement, protection, with);
     }
 
     /** The same plan with these tasks. */
     public Plan withTasks(List<Task> tasks) {
-        return with(groups(), parts.accesses(), parts.configs(), tasks, parts.certificates());
+        return with(groups(), parts.services(), parts.configMaps(), tasks, parts.certificates());
     }
 
     /** The same plan with these certificates. */
     public Plan withCertificates(List<Certificate> certificates) {
-        return with(groups(), parts.accesses(), parts.configs(), parts.tasks(), certificates);
+        return with(groups(), parts.services(), parts.configMaps(), parts.tasks(), certificates);
     }
 
     /** The same plan with other groups. */
     public Plan withGroups(List<Group> changed) {
-        return with(changed, parts.accesses(), parts.configs(), parts.tasks(), parts.certificates());
+        return with(changed, parts.services(), parts.configMaps(), parts.tasks(), parts.certificates());
     }
 
     private Plan with(
@@ -217,7 +217,7 @@ public record Plan(TargetCluster site, Labels labels, Placement placement, Prote
             List<ConfigData> configs,
             List<Task> tasks,
             List<Certificate> certificates) {
-        Parts with = new Parts(groups, accesses, parts.guards(), configs, tasks, parts.monitors(), certificates);
-        return new Plan(site, labels, placement, protection, with);
+        Parts with = new Parts(groups, accesses, parts.safeguards(), configs, tasks, parts.monitors(), certificates);
+        return new Plan(target, labels, placement, protection, with);
     }
 }

@@ -65,7 +65,7 @@ public record Port(String name, int number, Role role, Protocol protocol, String
     }
 
     /** Returns the TCP client ports. */
-    public static List<Port> accepting(List<Port> ports) {
+    public static List<Port> tcpClientPorts(List<Port> ports) {
         List<Port> found = new ArrayList<>();
         for (Port port : withRole(ports, Role.CLIENT)) {
             if (port.protocol() == Protocol.TCP) {

@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class Prometheus {
-    private final String typed;
+    private final String expression;
     final boolean hasOperator;
     final Map<String, String> labels = new TreeMap<>();
     final Set<String> namespaces = new TreeSet<>();
     final Map<String, String> alertLabels = new TreeMap<>();
-    final Set<String> leftOut = new TreeSet<>();
+    final Set<String> disabledAlerts = new TreeSet<>();
     boolean hasDashboard = true;
     boolean hasNull;
 
     private Prometheus(boolean hasOperator, String typed) {
         this.hasOperator = hasOperator;
-        this.typed = typed;
+        this.expression = typed;
     }
 
     /** Uses the Prometheus Operator, with a Prometheus that selects all ServiceMonitors and PrometheusRules. */
@@ -74,7 +74,7 @@ public final class Prometheus {
     /** Disables an alert: {@code KafkaDiskFullSoon} for one system, or {@code DiskFullSoon} for all. */
     public Prometheus withoutAlert(String name) {
         Prometheus copy = then("withoutAlert", name);
-        copy.leftOut.add(String.valueOf(name));
+        copy.disabledAlerts.add(String.valueOf(name));
         return copy;
     }
 
@@ -92,7 +92,7 @@ public final class Prometheus {
     }
 
     private Prometheus then(String call, @Nullable String... arguments) {
-        StringJoiner text = new StringJoiner(", ", typed + "." + call + "(", ")");
+        StringJoiner text = new StringJoiner(", ", expression + "." + call + "(", ")");
         boolean lacksOne = hasNull;
         for (String argument : arguments) {
             text.add(argument == null ? "null" : "\"" + argument + "\"");
@@ -102,7 +102,7 @@ public final class Prometheus {
         copy.labels.putAll(labels);
         copy.namespaces.addAll(namespaces);
         copy.alertLabels.putAll(alertLabels);
-        copy.leftOut.addAll(leftOut);
+        copy.disabledAlerts.addAll(disabledAlerts);
         copy.hasDashboard = hasDashboard;
         copy.hasNull = lacksOne;
         return copy;
@@ -111,6 +111,6 @@ public final class Prometheus {
     /** Returns the Java expression that creates this value. */
     @Override
     public String toString() {
-        return typed;
+        return expression;
     }
 }

@@ -50,7 +50,7 @@ public final class Quantities {
      * Whether the API server stores both as the same text: it writes an amount in its shortest form, and keeps its format.
      * Source: k8s.io/apimachinery pkg/api/resource/quantity.go CanonicalizeBytes.
      */
-    public static boolean isStoredAlike(String one, String other) {
+    public static boolean hasSameCanonicalForm(String one, String other) {
         return isEqual(one, other) && format(one) == format(other);
     }
 
@@ -75,7 +75,7 @@ public final class Quantities {
     }
 
     /** Suggests the intended quantity for input such as {@code 200GB}, {@code 4g} or {@code 10 Gi}. Returns null if there is none. */
-    public static @Nullable String meant(String text) {
+    public static @Nullable String suggest(String text) {
         int end = 0;
         while (end < text.length() && ".0123456789".indexOf(text.charAt(end)) >= 0) {
             end++;

@@ -39,11 +39,11 @@ public record Registries(String all, Map<String, String> single) {
     }
 
     /** Returns the image's name in its mirror, or the unchanged name if it has no mirror. */
-    public String place(String image) {
+    public String mirrored(String image) {
         if (all.isEmpty() && single.isEmpty()) {
             return image;
         }
-        String full = full(image);
+        String full = normalize(image);
         String mirror = mirror(full);
         return mirror.isEmpty() ? image : mirror + full.substring(full.indexOf('/'));
     }
@@ -79,7 +79,7 @@ public record Registries(String all, Map<String, String> single) {
     }
 
     private static String host(String image) {
-        String full = full(image);
+        String full = normalize(image);
         return full.substring(0, full.indexOf('/'));
     }
 
@@ -87,7 +87,7 @@ public record Registries(String all, Map<String, String> single) {
      * Normalizes an image name as container runtimes do: {@code docker.io/library/cassandra:5.0.9} for {@code cassandra:5.0.9}. Source:
      * distribution/reference normalize.go, splitDockerDomain.
      */
-    public static String full(String image) {
+    public static String normalize(String image) {
         int slash = image.indexOf('/');
         String first = slash < 0 ? "" : image.substring(0, slash);
         boolean isHost = first.indexOf('.') >= 0 || first.indexOf(':') >= 0 || first.equals("localhost");

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param product the product's name on endoflife.date, the source of the series
  * @param first the oldest version whose sources were read or that was tested. The newest is in the last series
  * @param series oldest first
- * @param ways the upgrade paths, oldest first
+ * @param upgradePaths the upgrade paths, oldest first
  */
-public record Releases(String image, String product, Version first, List<Series> series, List<Way> ways) {
+public record Releases(String image, String product, Version first, List<Series> series, List<UpgradePath> upgradePaths) {
     /** The date on which support status is evaluated. {@code src/release/versions.sh} reports when to update it. */
     public static final String COMPARED = "2026-12-21";
 
     public Releases {
         series = List.copyOf(series);
-        ways = List.copyOf(ways);
+        upgradePaths = List.copyOf(upgradePaths);
     }
 
     /**
@@ -47,7 +47,7 @@ public record Releases(String image, String product, Version first, List<Series>
     }
 
     /** An upgrade path: upgrading to {@code to} or later requires at least version {@code from}. */
-    record Way(Version from, Version to) {}
+    record UpgradePath(Version from, Version to) {}
 
     /** Without a series yet. */
     public static Releases of(String image, String product, String first) {
@@ -58,13 +58,13 @@ public record Releases(String image, String product, Version first, List<Series>
     public Releases series(String newest, String until) {
         List<Series> all = new ArrayList<>(series);
         all.add(new Series(version(newest), until));
-        return new Releases(image, product, first, all, ways);
+        return new Releases(image, product, first, all, upgradePaths);
     }
 
     /** Declares that upgrading to {@code to} or later requires at least version {@code from}. */
-    public Releases way(String from, String to) {
-        List<Way> all = new ArrayList<>(ways);
-        all.add(new Way(version(from), version(to)));
+    public Releases upgradePath(String from, String to) {
+        List<UpgradePath> all = new ArrayList<>(upgradePaths);
+        all.add(new UpgradePath(version(from), version(to)));
         return new Releases(image, product, first, series, all);
     }
 
@@ -99,18 +99,18 @@ public record Releases(String image, String product, Version first, List<Series>
     }
 
     /** Returns the fix for an unsupported upgrade; empty if the upgrade is supported. */
-    public String refusal(Version was, Version is) {
-        Version stop = stopBetween(was, is);
+    public String unsupportedUpgradeFix(Version was, Version is) {
+        Version stop = intermediateVersion(was, is);
         return stop == null
                 ? ""
                 : "upgrade to " + stop + (stop.patch() == 0 ? "" : " or a later patch version")
                         + " first: a direct upgrade from " + was + " to " + is + " is not supported upstream";
     }
 
-    private @Nullable Version stopBetween(Version was, Version is) {
-        for (Way way : ways) {
+    private @Nullable Version intermediateVersion(Version was, Version is) {
+        for (UpgradePath way : upgradePaths) {
             if (!was.isAtLeast(way.to()) && is.isAtLeast(way.to()) && !was.isAtLeast(way.from())) {
-                Version earlier = stopBetween(was, way.from());
+                Version earlier = intermediateVersion(was, way.from());
                 return earlier == null ? way.from() : earlier;
             }
         }

@@ -9,8 +9,8 @@ import java.util.List;
  * @param peerRanges additional ports that only the stack's pods may connect to
  * @param maxUnavailable how many of the pods may be evicted at once
  */
-public record Safeguards(String name, Role role, List<Port> ports, List<PortRange> peerRanges, int maxUnavailable) {
-    public Safeguards(String name, Role role, List<Port> ports, int maxUnavailable) {
+public record Safeguards(String name, PodRole role, List<Port> ports, List<PortRange> peerRanges, int maxUnavailable) {
+    public Safeguards(String name, PodRole role, List<Port> ports, int maxUnavailable) {
         this(name, role, ports, List.of(), maxUnavailable);
     }
 

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One Service for the pods of a role.
  *
- * @param outside the external access; null for a cluster-internal Service
+ * @param external the external access; null for a cluster-internal Service
  */
 public record ServicePlan(
         String name,
         Kind kind,
-        Role role,
+        PodRole role,
         List<Port> ports,
-        @Nullable Outside outside) {
+        @Nullable ExternalExposure external) {
     public enum Kind {
         /** Headless, with a DNS name for each member. It includes unready members, which must find each other to become ready. */
         MEMBERS,
@@ -25,7 +25,7 @@ public record ServicePlan(
         /** ClusterIP: one address for all ready pods. */
         CLIENTS,
         /** LoadBalancer or NodePort, for one member or for all ready pods. */
-        OUTSIDE
+        EXTERNAL
     }
 
     /**
@@ -36,29 +36,29 @@ public record ServicePlan(
      * @param keepsClientAddress whether to preserve the client's source IP; nodes without a member then drop the traffic
      * @param annotations the Service's annotations, such as those for load balancer and DNS controllers
      */
-    public record Outside(
+    public record ExternalExposure(
             @Nullable String member,
             @Nullable Integer nodePort,
             boolean keepsClientAddress,
             Map<String, String> annotations) {
-        public Outside {
+        public ExternalExposure {
             annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));
         }
     }
 
     public ServicePlan {
         ports = List.copyOf(ports);
-        if ((kind == Kind.OUTSIDE) != (outside != null)) {
+        if ((kind == Kind.EXTERNAL) != (external != null)) {
             throw new IllegalArgumentException(name + " must have external access if and only if its kind is OUTSIDE");
         }
     }
 
     /** Creates a cluster-internal Service. */
-    public ServicePlan(String name, Kind kind, Role role, List<Port> ports) {
+    public ServicePlan(String name, Kind kind, PodRole role, List<Port> ports) {
         this(name, kind, role, ports, null);
     }
 
-    public static ServicePlan outside(String name, Role role, Port port, Outside outside) {
-        return new ServicePlan(name, Kind.OUTSIDE, role, List.of(port), outside);
+    public static ServicePlan external(String name, PodRole role, Port port, ExternalExposure outside) {
+        return new ServicePlan(name, Kind.EXTERNAL, role, List.of(port), outside);
     }
 }

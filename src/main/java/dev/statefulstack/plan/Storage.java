@@ -25,21 +25,21 @@ public record Storage(
      * A volumeClaimTemplate: one PVC for each member.
      *
      * @param storageClass null for the cluster's default
-     * @param folder the subPath to mount; null for the whole volume
+     * @param subPath the subPath to mount; null for the whole volume
      */
     public record Claim(
             String name,
             String mountPath,
             String size,
             @Nullable String storageClass,
-            @Nullable String folder) {
+            @Nullable String subPath) {
         /** The whole volume. */
         public Claim(String name, String mountPath, String size, @Nullable String storageClass) {
             this(name, mountPath, size, storageClass, null);
         }
 
         /** Returns a copy that mounts only this subPath. */
-        public Claim inFolder(String name) {
+        public Claim withSubPath(String name) {
             return new Claim(this.name, mountPath, size, storageClass, name);
         }
     }

@@ -6,14 +6,14 @@ package dev.statefulstack.plan;
  * @param clusterDomain the cluster's DNS domain, usually {@code cluster.local}. It is a kubelet setting, so it cannot be detected
  * @param kubernetes the oldest version that the manifests must support
  * @param registries the registry mirrors
- * @param givesUsers whether the cluster assigns user and group IDs and rejects others, as OpenShift does
+ * @param assignsUserIds whether the cluster assigns user and group IDs and rejects others, as OpenShift does
  */
 public record TargetCluster(
         String namespace,
         String clusterDomain,
         KubernetesVersion kubernetes,
         Registries registries,
-        boolean givesUsers) {
+        boolean assignsUserIds) {
     /** Without registry mirrors or assigned user IDs. */
     public TargetCluster(String namespace, String clusterDomain, KubernetesVersion kubernetes) {
         this(namespace, clusterDomain, kubernetes, Registries.NONE, false);

@@ -1,7 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import java.util.List;
 
 /** The architectures of Bitnami's PostgreSQL charts. Source: bitnami/charts, postgresql 17.1 and postgresql-ha 16.3. */
@@ -40,7 +40,7 @@ enum BitnamiChart {
     }
 
     /** An apply merges into the selectors of the chart's Services and removes no key, so all pods need these labels. */
-    Role role() {
-        return this == HA ? Role.component("postgresql").with("role", "data") : Role.component("primary");
+    PodRole role() {
+        return this == HA ? PodRole.component("postgresql").with("role", "data") : PodRole.component("primary");
     }
 }

@@ -1,6 +1,6 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.ConfigNames;
 import dev.statefulstack.manifest.Document;
@@ -32,7 +32,7 @@ public final class Patroni {
     static final String ETCD = "PATRONI_ETCD3_HOST";
 
     /** The label by which Patroni finds its pods and ConfigMaps. */
-    static final String SCOPE_LABEL = Labels.OWN + "patroni";
+    static final String SCOPE_LABEL = Labels.PREFIX + "patroni";
 
     /**
      * Upstream publishes only pairs of PostgreSQL and TimescaleDB that were current together, so change both at once. Source:
@@ -48,25 +48,25 @@ public final class Patroni {
             .releases(RELEASES)
             .ports(API_PORT)
             .identities("PATRONI_NAME")
-            .alone(
+            .standalone(
                     "(?i)patroni|replic|standby|basebackup",
                     "keep one pod: the image does not start Patroni by default. For standbys, use StatefulStack.postgresql(name)")
-            .shrinking(PatroniChange::shrink)
+            .scaleDown(PatroniChange::shrink)
             .credentials(PatroniCredentials::of)
             .comparing(PatroniChange::check, Rule.in(PatroniChange.class))
             .health(server -> runsIn(server.container()) ? PatroniHealth.of(server) : PostgreSql.health(server))
-            .questions(PostgreSqlSessions::of)
+            .healthChecks(PostgreSqlSessions::of)
             .logMessages(PostgreSqlLogs.ofPatroni())
             .replicated(set -> ofStack(set) != null)
             .recovery(PatroniRecovery::commands)
             // patroni/patroni patroni/ha.py _run_cycle. The other members have another database, so they are no copy of
             // this one.
-            .endings(new Ending(
+            .fatalMessages(new FatalMessage(
                     "system ID mismatch, node .* belongs to a different cluster",
                     "the volume holds a different database than the one registered in Patroni's DCS, and may be its only copy. Keep it,"
                             + " and do not run patronictl reinit. 'Most disks are lost' on the page of day-2 operations shows how"
                             + " to recover it"))
-            .beginning("", ".synchronousReplication()")
+            .projectDefaults("", ".synchronousReplication()")
             .check(new PatroniCheck());
 
     private Patroni() {}

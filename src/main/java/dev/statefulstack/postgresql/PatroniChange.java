@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How a change of the manifests affects a Patroni cluster. */
 final class PatroniChange {
-    private static final Rule STORE = Rule.error(
+    private static final Rule DCS_CHANGED = Rule.error(
             "patroni-store-changed",
             "old and new pods do not share a leader lock, so a rolling restart can cause a split brain with two primaries",
             "patroni/patroni patroni/ha.py");
@@ -42,7 +42,7 @@ final class PatroniChange {
             "Patroni's DCS still has the cluster's state, so members with empty volumes wait for a leader forever",
             "patroni/patroni patroni/ha.py bootstrap");
 
-    private static final Rule FOUNDED = Rule.warning(
+    private static final Rule ONLY_AT_BOOTSTRAP = Rule.warning(
             "patroni-only-at-founding",
             "this takes effect only when the cluster or the database is created",
             "patroni/patroni patroni/__main__.py apply_dynamic_configuration");
@@ -96,11 +96,11 @@ final class PatroniChange {
             }
             return;
         }
-        if (!store(old).equals(store(now))) {
+        if (!dcs(old).equals(dcs(now))) {
             add(
                     Effect.AT_RISK,
-                    STORE,
-                    "the leader lock moves from " + store(old) + " to " + store(now),
+                    DCS_CHANGED,
+                    "the leader lock moves from " + dcs(old) + " to " + dcs(now),
                     Remedy.steps().stopFirst(set));
         } else {
             etcd(now);
@@ -150,7 +150,7 @@ final class PatroniChange {
                 .stopFirst(set);
         add(
                 Effect.AT_RISK,
-                STORE,
+                DCS_CHANGED,
                 "the stack's Patroni takes over the servers",
                 steps.after(
                         "Rebuild the indexes of databases whose collations have another version in the new image. Then start the applications.",
@@ -162,7 +162,7 @@ final class PatroniChange {
                                 Patroni.FOLDER + "collations.sh"))));
     }
 
-    private static String store(Server server) {
+    private static String dcs(Server server) {
         return server.env(Patroni.ETCD).isEmpty() ? "ConfigMaps" : "the etcd " + server.env(Patroni.ETCD);
     }
 
@@ -213,7 +213,7 @@ final class PatroniChange {
             if (next == null) {
                 add(
                         Effect.IGNORED,
-                        FOUNDED,
+                        ONLY_AT_BOOTSTRAP,
                         "the database " + name + " is not dropped, and " + owner + " can still log in",
                         Remedy.steps()
                                 .after(
@@ -223,7 +223,7 @@ final class PatroniChange {
             } else if (!next.equals(owner)) {
                 add(
                         Effect.IGNORED,
-                        FOUNDED,
+                        ONLY_AT_BOOTSTRAP,
                         "the database " + name + " still belongs to " + owner,
                         Remedy.steps()
                                 .after(
@@ -261,7 +261,7 @@ final class PatroniChange {
     }
 
     private void limits(MapNode was, MapNode is, Server server) {
-        List<String> lowered = PostgreSqlConfig.SHARED.stream()
+        List<String> lowered = PostgreSqlConfig.DCS_PARAMETERS.stream()
                 .filter(name -> limit(is, name) < limit(was, name))
                 .toList();
         if (lowered.isEmpty()) {
@@ -321,7 +321,7 @@ final class PatroniChange {
                 Effect.IN_PLACE,
                 LEFT,
                 pair.spot("metadata", "name"),
-                "Patroni's state stays in " + store(server) + ". If you delete the volumes, delete it too: " + command);
+                "Patroni's state stays in " + dcs(server) + ". If you delete the volumes, delete it too: " + command);
     }
 
     /** Third-party manifests contain Patroni's own configuration file. */
@@ -334,7 +334,7 @@ final class PatroniChange {
                     && !bootstrap(was).equals(bootstrap(is))) {
                 verdicts.add(
                         Effect.IGNORED,
-                        FOUNDED,
+                        ONLY_AT_BOOTSTRAP,
                         pair.spot("data", key),
                         "Patroni does not read the bootstrap section again",
                         Remedy.steps()

@@ -1,7 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks Patroni in any manifests. Most users build their own Patroni image, so the image name is ignored. */
-final class PatroniCheck implements Check {
+final class PatroniCheck implements ManifestCheck {
     private static final Rule GRACE = Rule.warning(
             "patroni-grace-short",
             "a killed primary holds the leader lock until it expires, and its standbys may miss the last commits",
@@ -51,7 +51,7 @@ final class PatroniCheck implements Check {
                         "Patroni has only " + grace + " s to stop the server and release the leader lock",
                         "set terminationGracePeriodSeconds: 120");
             }
-            if (server.replicas() > 1 && Probes.asks(server, Probes.READINESS, ONLY_PRIMARY)) {
+            if (server.replicas() > 1 && Probes.matches(server, Probes.READINESS, ONLY_PRIMARY)) {
                 server.report(
                         READINESS,
                         Probes.READINESS,
@@ -69,7 +69,7 @@ final class PatroniCheck implements Check {
         if (server.env(variable).matches("(?i)true|on|yes|1")
                 && Names.isLabel(name)
                 && all.service(server.set().namespace(), name) == null
-                && all.documents().stream().noneMatch(PatroniCheck::letsCreateServices)) {
+                && all.documents().stream().noneMatch(PatroniCheck::allowsCreatingServices)) {
             server.reportEnv(
                     SERVICE,
                     variable,
@@ -78,7 +78,7 @@ final class PatroniCheck implements Check {
         }
     }
 
-    private static boolean letsCreateServices(Document role) {
+    private static boolean allowsCreatingServices(Document role) {
         return role.kind().endsWith("Role")
                 && Nodes.maps(role.root(), "rules").stream()
                         .anyMatch(rule -> has(rule, "resources", "services") && has(rule, "verbs", "create"));
@@ -101,7 +101,7 @@ final class PatroniCheck implements Check {
                         mount -> Nodes.text(mount, "mountPath").length()))
                 .map(mount -> Nodes.text(mount, "name"))
                 .orElse("");
-        boolean mayBeKept = directory.isEmpty() ? !server.set().claimTemplates().isEmpty() : server.keeps(path);
+        boolean mayBeKept = directory.isEmpty() ? !server.set().claimTemplates().isEmpty() : server.isOnPersistentVolume(path);
         if (!mayBeKept && Nodes.find(Nodes.named(server.set().volumes(), volume), "emptyDir") != null) {
             server.report(
                     DATA,

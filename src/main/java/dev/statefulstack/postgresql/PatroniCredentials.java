@@ -47,7 +47,7 @@ final class PatroniCredentials {
                         .generated(Format.CERTIFICATE)
                         .how("servers reload it without a restart"),
                 // Without member.py, Patroni creates these roles only at bootstrap.
-                Credential.of("password of a Patroni role", Read.BY_HAND)
+                Credential.of("password of a Patroni role", Read.STORED_IN_SERVER)
                         .variables("PATRONI_(SUPERUSER|REPLICATION|REWIND)_PASSWORD")
                         .how("set it on the primary first, with \\password and the name of the role in psql"));
     }

@@ -1,7 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Server;
@@ -17,10 +17,10 @@ final class PatroniHealth {
     private PatroniHealth() {}
 
     /** Every image with Patroni has Python. */
-    static Health of(Server server) {
+    static HealthCheck of(Server server) {
         String ask = "import http.client as h; c = h.HTTPConnection('127.0.0.1', " + Patroni.API_PORT
                 + ", timeout=15); [print(c.request('GET', p) or c.getresponse().read().decode()) for p in ('/cluster', '/patroni')]";
-        return Health.of(
+        return HealthCheck.of(
                 server.text("name"),
                 List.of("python3", "-c", ask),
                 "\"members\"",
@@ -33,7 +33,7 @@ final class PatroniHealth {
         MapNode cluster = Patroni.json(lines.isEmpty() ? "" : lines.get(0));
         MapNode own = Patroni.json(lines.size() < 2 ? "" : lines.get(1));
         List<MapNode> members = Nodes.maps(cluster, "members");
-        boolean hasPrimary = members.stream().anyMatch(PatroniHealth::leads);
+        boolean hasPrimary = members.stream().anyMatch(PatroniHealth::isLeader);
         List<Fact> facts = new ArrayList<>();
         if (own != null && !Nodes.text(own, "database_system_identifier").isEmpty()) {
             facts.add(data(Nodes.named(members, Nodes.text(own, "patroni", "name")), own));
@@ -56,11 +56,11 @@ final class PatroniHealth {
         for (MapNode member : members) {
             String name = Nodes.text(member, "name");
             String state = Nodes.text(member, "state");
-            if (leads(member) && !state.matches("running|streaming|in archive recovery")) {
+            if (isLeader(member) && !state.matches("running|streaming|in archive recovery")) {
                 facts.add(Fact.problem("it is the primary, but its state is " + state)
                         .about(name)
                         .next("patronictl", "list"));
-            } else if (!leads(member) && !state.equals("streaming")) {
+            } else if (!isLeader(member) && !state.equals("streaming")) {
                 facts.add(Fact.problem("it does not stream from the primary (" + state + ")")
                         .about(name)
                         .next("patronictl", "list"));
@@ -91,7 +91,7 @@ final class PatroniHealth {
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
     }
 
-    private static boolean leads(MapNode member) {
+    private static boolean isLeader(MapNode member) {
         return Nodes.text(member, "role").endsWith("leader");
     }
 }

@@ -1,8 +1,8 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Credential;
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
@@ -19,23 +19,23 @@ import java.util.Objects;
 
 /** The system spec of a standalone PostgreSQL server with the official image. */
 public final class PostgreSql {
-    private static final String PLACE = "PGDATA";
+    private static final String PGDATA = "PGDATA";
 
     /** The data directory up to version 17. Newer images have one directory per major version next to it. */
     private static final String DATA = "/var/lib/postgresql/data";
 
-    private static final int MOVED = 18;
+    private static final int NEW_LAYOUT_SINCE = 18;
 
     public static final SystemSpec SPEC = SystemSpec.of("postgresql", "postgres", "postgresql", "postgis")
             // docker-library/postgres 17/bookworm/Dockerfile.
-            .data(DATA, PLACE, "data_directory", "-D")
+            .data(DATA, PGDATA, "data_directory", "-D")
             // bitnami/charts issue 8346. pg_basebackup writes primary_conninfo; the others are tools that call it.
-            .alone(
+            .standalone(
                     "(?i)replic|standby|basebackup|primary_conninfo|patroni|repmgr|autoctl|stolon|pgpool",
                     "keep one pod: nothing in the manifests configures replication. For standbys, use"
                             + " StatefulStack.postgresql(name) or an operator such as CloudNativePG, and restore a dump into the new cluster")
-            .growing(set -> null)
-            .shrinking(set -> null)
+            .scaleUp(set -> null)
+            .scaleDown(set -> null)
             // PostgreSQL documentation: upgrading a PostgreSQL cluster.
             .upgrading(PostgreSql::dump)
             .downgrading(PostgreSql::dump)
@@ -48,40 +48,40 @@ public final class PostgreSql {
                     "psql -U \"${POSTGRES_USER:-postgres}\" -d postgres -c \"\\\\password\""))
             .health(PostgreSql::health)
             .logMessages(PostgreSqlLogs.TOO_MANY_CLIENTS)
-            .endings(
+            .fatalMessages(
                     // postgres/postgres miscinit.c ValidatePgVersion.
-                    new Ending(
+                    new FatalMessage(
                             "data directory was initialized by PostgreSQL version",
                             "the image's major version differs from the data's. Roll back to the old tag. To upgrade, dump all"
                                     + " data to a file with pg_dumpall, start the new version as another StatefulSet, and restore the"
                                     + " file with psql"),
                     // postgres/postgres initdb.c warn_on_mount_point.
-                    new Ending(
+                    new FatalMessage(
                             "It contains a lost.found directory",
                             "the data directory is the root of the volume, which contains lost+found. Set"
                                     + " PGDATA=/var/lib/postgresql/data/pgdata, a subdirectory of the volume, or mount the PVC"
                                     + " with subPath: pgdata"),
                     // postgres/postgres miscinit.c checkDataDir; docker-library/postgres Dockerfile.
-                    new Ending(
+                    new FatalMessage(
                             "data directory .* has wrong ownership|data directory .* has invalid permissions",
                             "the data directory must belong to the server's user and have mode 0700. Debian images use"
                                     + " user 999, Alpine images 70: set runAsUser to the owner of the data, or run chown -R and"
                                     + " chmod 700 on it in an init container as root"),
                     // docker-library/postgres docker-entrypoint.sh docker_error_old_databases.
-                    new Ending(
+                    new FatalMessage(
                             "there appears to be PostgreSQL data in",
                             "since version 18, the volume must be mounted at /var/lib/postgresql, not at /var/lib/postgresql/data. If"
                                     + " it holds data of an older version, first roll back to the old image and dump the data"
                                     + " with pg_dumpall"),
                     // postgres/postgres xlogrecovery.c InitWalRecovery.
-                    new Ending(
+                    new FatalMessage(
                                     "could not locate a valid checkpoint record",
                                     "the WAL is corrupt, often because two pods used one volume. Copy"
                                             + " the files to a safe place first. Then restore a backup. The last resort is pg_resetwal -f on"
                                             + " another copy: it loses the last transactions and can leave data inconsistent")
                             .destructive("Or, as {copy} has the data: delete {pod} and its PVC"),
                     // docker-library/postgres, docker-library/mysql and MariaDB/mariadb-docker docker-entrypoint.sh.
-                    new Ending(
+                    new FatalMessage(
                             "Database is uninitialized and",
                             "the data directory is empty. If there was data, first check where the volume is mounted. For a new"
                                     + " database, set POSTGRES_PASSWORD, MYSQL_ROOT_PASSWORD or MARIADB_ROOT_PASSWORD from a"
@@ -94,7 +94,7 @@ public final class PostgreSql {
                                                     + " that is not empty",
                                             "postgres/postgres initdb.c warn_on_mount_point")
                                     .fixInJava("for a new database, call .env(\"PGDATA\", \"" + DATA + "/pgdata\")"),
-                            server -> isTopOfVolume(server) ? "volumeMounts" : "",
+                            server -> isVolumeRoot(server) ? "volumeMounts" : "",
                             "the data directory is the root of the volume",
                             "for a new database, set PGDATA=" + DATA
                                     + "/pgdata, a subdirectory of the volume, or mount the PVC with a subPath. Do not"
@@ -106,7 +106,7 @@ public final class PostgreSql {
                                                     + " at the old path",
                                             "docker-library/postgres docker-entrypoint.sh docker_error_old_databases")
                                     .fixInJava("call .data(\"/var/lib/postgresql\")"),
-                            server -> isAtOldPlace(server) ? "volumeMounts" : "",
+                            server -> isAtOldPath(server) ? "volumeMounts" : "",
                             "the volume is mounted at " + DATA,
                             "mount it at /var/lib/postgresql"));
 
@@ -125,32 +125,32 @@ public final class PostgreSql {
     }
 
     /** False with a custom command, which may use the directory in any way. */
-    private static boolean isTopOfVolume(Server server) {
-        String directory = server.variable(PLACE) == null ? DATA : server.env(PLACE);
-        return !server.isUnseen(PLACE)
+    private static boolean isVolumeRoot(Server server) {
+        String directory = server.variable(PGDATA) == null ? DATA : server.env(PGDATA);
+        return !server.mayBeSetElsewhere(PGDATA)
                 && Nodes.items(server.container(), "command").isEmpty()
-                && (server.variable(PLACE) != null || !isMoved(server))
-                && hasTopAt(server, directory)
-                && server.set().initContainers().stream().noneMatch(init -> Nodes.holds(init, "lost+found"));
+                && (server.variable(PGDATA) != null || !hasNewLayout(server))
+                && mountsRootAt(server, directory)
+                && server.set().initContainers().stream().noneMatch(init -> Nodes.contains(init, "lost+found"));
     }
 
-    private static boolean isAtOldPlace(Server server) {
-        return server.variable(PLACE) == null && !server.isUnseen(PLACE) && isMoved(server) && hasTopAt(server, DATA);
+    private static boolean isAtOldPath(Server server) {
+        return server.variable(PGDATA) == null && !server.mayBeSetElsewhere(PGDATA) && hasNewLayout(server) && mountsRootAt(server, DATA);
     }
 
     /** An image with no tag or with {@code latest} is the newest version. */
-    private static boolean isMoved(Server server) {
+    private static boolean hasNewLayout(Server server) {
         Version version = SPEC.version(server.set());
         ImageReference image = Workload.image(server.container());
         return version != null
-                ? version.major() >= MOVED
+                ? version.major() >= NEW_LAYOUT_SINCE
                 : image != null
                         && image.digest() == null
                         && (image.tag() == null || image.tag().equals("latest"));
     }
 
     /** Whether the root of a PVC is mounted exactly at the directory. */
-    private static boolean hasTopAt(Server server, String directory) {
+    private static boolean mountsRootAt(Server server, String directory) {
         for (MapNode mount : Nodes.maps(server.container(), "volumeMounts")) {
             boolean isPart = mount.get("subPath") != null || mount.get("subPathExpr") != null;
             if (!isPart
@@ -163,8 +163,8 @@ public final class PostgreSql {
     }
 
     /** Source: PostgreSQL documentation: pg_isready. */
-    static Health health(Server server) {
-        return new Health(
+    static HealthCheck health(Server server) {
+        return new HealthCheck(
                 server.text("name"),
                 List.of("pg_isready"),
                 "accepting connections|rejecting connections|no response",

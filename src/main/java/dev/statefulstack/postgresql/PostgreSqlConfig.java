@@ -27,7 +27,7 @@ final class PostgreSqlConfig {
     static final String PASSWORD = "password-";
 
     /** Patroni reads these only from its DCS. Source: patroni/patroni patroni/postgresql/config.py CMDLINE_OPTIONS. */
-    static final List<String> SHARED = List.of(
+    static final List<String> DCS_PARAMETERS = List.of(
             "max_connections",
             "max_locks_per_transaction",
             "max_prepared_transactions",
@@ -84,7 +84,7 @@ final class PostgreSqlConfig {
         Map<String, String> own = parameters();
         // A null removes an earlier value from the DCS.
         Map<String, @Nullable String> shared = new TreeMap<>();
-        SHARED.forEach(name -> shared.put(name, own.remove(name)));
+        DCS_PARAMETERS.forEach(name -> shared.put(name, own.remove(name)));
         return Json.write(Json.object(
                 "founder",
                 settings.release() == null ? settings.name() + "-" + settings.firstOrdinal() : null,
@@ -114,7 +114,7 @@ final class PostgreSqlConfig {
     }
 
     private Map<String, @Nullable Object> patroni(Map<String, String> parameters) {
-        String namespace = settings.site().namespace();
+        String namespace = settings.target().namespace();
         // Patroni's ConfigMaps must not have the stack's labels, or Argo CD and kubectl would prune them.
         Map<String, @Nullable Object> patroni = options.find(PostgreSqlStack.ETCD) == null
                 ? Json.object(

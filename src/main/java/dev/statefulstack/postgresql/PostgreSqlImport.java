@@ -31,37 +31,37 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
                 parameter("TIMEZONE"),
                 parameter("LOG_TIMEZONE"),
                 parameter("LOG_LINE_PREFIX"),
-                new Word("POSTGRESQL_SHARED_PRELOAD_LIBRARIES", "", PostgreSqlImport::libraries),
-                Word.plain("POSTGRES_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication").inChart("0"),
-                Word.plain("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication")
+                new OptionMapping("POSTGRESQL_SHARED_PRELOAD_LIBRARIES", "", PostgreSqlImport::libraries),
+                OptionMapping.plain("POSTGRES_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication").inChart("0"),
+                OptionMapping.plain("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication")
                         .inChart("0"),
-                new Word(
+                new OptionMapping(
                         "POSTGRESQL_ENABLE_TLS",
                         "no",
                         (member, calls, value) ->
                                 calls.note("TLS: call .tls(secret) with a Secret that has tls.crt and tls.key")),
-                new Word(
+                new OptionMapping(
                         "POSTGRESQL_ENABLE_LDAP",
                         "no",
                         (member, calls, value) -> calls.note("LDAP: write its line with .hba(line)")),
-                new Word(
+                new OptionMapping(
                         "POSTGRESQL_PORT_NUMBER",
                         "5432",
                         (member, calls, value) -> calls.note("the port " + value + ": the stack listens on 5432")),
-                new Word(
+                new OptionMapping(
                         "PGDATA",
                         "/bitnami/postgresql/data",
                         (member, calls, value) -> calls.note("the directory " + value
                                 + ": the stack expects the directory data at the root of the volume")),
-                new Word(
+                new OptionMapping(
                         Patroni.ETCD,
                         "",
                         (member, calls, value) ->
                                 calls.note("the etcd " + value + ": call .leaderIn(etcd.clientView())")));
     }
 
-    private static Word parameter(String name) {
-        return new Word(
+    private static OptionMapping parameter(String name) {
+        return new OptionMapping(
                 "POSTGRESQL_" + name,
                 "",
                 (member, calls, value) -> calls.add("config", name.toLowerCase(Locale.ROOT), value));
@@ -114,12 +114,12 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
     }
 
     @Override
-    protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {
+    protected void addExtraCalls(Member member, Map<String, String> lines, Input input, Calls calls) {
         if (member.isBitnami()) {
             passwords(member, calls);
             application(member, calls);
         } else {
-            ofStack(member, Patroni.file(member.set(), input.beside(member.set(), "ConfigMap")), calls);
+            ofStack(member, Patroni.file(member.set(), input.inNamespaceOf(member.set(), "ConfigMap")), calls);
         }
     }
 

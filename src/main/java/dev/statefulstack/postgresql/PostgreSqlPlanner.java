@@ -12,8 +12,8 @@ import dev.statefulstack.plan.MemberList;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Rights;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.Rbac;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.SqlAddresses;
 import dev.statefulstack.plan.Storage;
@@ -84,17 +84,17 @@ final class PostgreSqlPlanner {
 
     Plan complete(Plan members) {
         Group group = members.groups().get(0);
-        Role all = group.identity().role();
+        PodRole all = group.identity().role();
         List<Port> ports = Port.withRole(group.ports(), Port.Role.CLIENT);
         Plan plan = members.withGroups(List.of(group.withStorage(storage(group.storage()))))
                 .without(ServicePlan.Kind.CLIENTS)
-                .withRights(etcd == null ? rights() : List.of());
+                .withRbac(etcd == null ? permissions() : List.of());
         plan = MemberList.mountIn(plan, group.identity());
         if (etcd == null) {
             plan = plan.withService(new ServicePlan(
                     settings.name(), ServicePlan.Kind.CLIENTS, all.with(Labels.STATE, Labels.PRIMARY), ports));
         }
-        Role readers = etcd == null && settings.replicas() > 1 ? all.with(Labels.STATE, "replica") : all;
+        PodRole readers = etcd == null && settings.replicas() > 1 ? all.with(Labels.STATE, "replica") : all;
         plan = plan.withService(new ServicePlan(reads, ServicePlan.Kind.CLIENTS, readers, ports));
         return tls == null
                 ? plan
@@ -114,7 +114,7 @@ final class PostgreSqlPlanner {
     }
 
     /** Kubernetes cannot limit list, watch and create to names. Source: patroni/patroni patroni/dcs/kubernetes.py. */
-    private List<Rights.Grant> rights() {
+    private List<Rbac.Grant> permissions() {
         List<String> maps = new ArrayList<>();
         for (String key : List.of("config", "failover", "leader", "sync")) {
             maps.add(Patroni.scope(settings.name()) + "-" + key);
@@ -124,10 +124,10 @@ final class PostgreSqlPlanner {
             pods.add(settings.name() + "-" + (settings.firstOrdinal() + i));
         }
         return List.of(
-                new Rights.Grant("configmaps", List.of("create", "list", "watch"), List.of()),
-                new Rights.Grant("configmaps", List.of("get", "patch"), maps),
-                new Rights.Grant("pods", List.of("list", "watch"), List.of()),
-                new Rights.Grant("pods", List.of("patch"), pods));
+                new Rbac.Grant("configmaps", List.of("create", "list", "watch"), List.of()),
+                new Rbac.Grant("configmaps", List.of("get", "patch"), maps),
+                new Rbac.Grant("pods", List.of("list", "watch"), List.of()),
+                new Rbac.Grant("pods", List.of("patch"), pods));
     }
 
     List<String> certificateNames() {

@@ -1,7 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.Template;
@@ -16,14 +16,14 @@ final class PostgreSqlSessions {
 
     private PostgreSqlSessions() {}
 
-    static List<Health> of(Workload set, String pod) {
+    static List<HealthCheck> of(Workload set, String pod) {
         Server server = Patroni.ofStack(set);
         if (server == null) {
             return List.of();
         }
         String query = Template.load("postgresql/sessions.sql").fill().strip().replaceAll("\\s+", " ");
         // PatroniHealth reports a server that is down.
-        return List.of(Health.of(
+        return List.of(HealthCheck.of(
                 server.text("name"),
                 List.of("psql", "-XAtc", query),
                 "(?m)^sessions\\||^psql: error: connection",

@@ -24,7 +24,7 @@ final class PostgreSqlSignals {
                             "No member is the primary.",
                             "Clients cannot write. To fail over, Patroni needs its DCS (the Kubernetes API or etcd) and a "
                                     + "standby with little replication lag.")
-                    .exceptIfUnread(),
+                    .exceptIfScrapeFails(),
             Alert.warning(
                             "ReplicaBehind",
                             10,
@@ -58,7 +58,7 @@ final class PostgreSqlSignals {
                             + "patroni_xlog_replayed_location{$own}, 0) * patroni_replica{$own}"),
             new Panel(
                     "Connections, of max_connections",
-                    Unit.SHARE,
+                    Unit.RATIO,
                     "{{pod}}",
                     "sum by (pod) (pg_stat_database_numbackends{$own}) / max by (pod) "
                             + "(pg_settings_max_connections{$own})"),

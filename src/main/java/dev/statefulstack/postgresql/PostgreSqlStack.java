@@ -13,7 +13,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -205,10 +205,10 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     }
 
     @Override
-    protected Role role(Settings settings) {
+    protected PodRole role(Settings settings) {
         BitnamiRelease release = settings.release();
-        Role role = release == null
-                ? Role.ALL
+        PodRole role = release == null
+                ? PodRole.ALL
                 : BitnamiChart.of(release, settings.name()).role();
         return role.with(Patroni.SCOPE_LABEL, Patroni.scope(settings.name()));
     }
@@ -220,17 +220,17 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
 
     /** Returns false: Patroni's DCS elects the primary, so the members need no quorum. */
     @Override
-    protected boolean votes() {
+    protected boolean hasQuorum() {
         return false;
     }
 
     @Override
-    protected Version oldest() {
+    protected Version oldestVersion() {
         return Patroni.RELEASES.first();
     }
 
     @Override
-    protected String otherImage(String last) {
+    protected String unsupportedImageFix(String last) {
         return "the image must include Patroni: write " + Patroni.SPEC.defaultImage()
                 + ", or build an image whose name ends in /patroni, as the PostgreSQL page shows";
     }
@@ -238,15 +238,15 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(PostgreSqlChecks.class, HbaChecks.class, SettingRules.class));
+        rules.addAll(Rule.in(PostgreSqlValidator.class, HbaValidator.class, SettingRules.class));
         return rules;
     }
 
     @Override
     protected void check(Settings settings, Report report) {
         super.check(settings, report);
-        new PostgreSqlChecks(settings, report).run();
-        new HbaChecks(settings, report).run();
+        new PostgreSqlValidator(settings, report).run();
+        new HbaValidator(settings, report).run();
     }
 
     @Override

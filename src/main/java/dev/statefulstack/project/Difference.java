@@ -12,10 +12,10 @@ import java.util.List;
 /** A diff of two files, short enough for a build log. */
 final class Difference {
     /** The maximum number of lines shown per file. */
-    private static final int MOST = 20;
+    private static final int MAX_LINES = 20;
 
     /** The diff is abandoned after this many edits, because its cost is quadratic in their number. */
-    private static final int MOST_EDITS = 1000;
+    private static final int MAX_EDITS = 1000;
 
     private final StringBuilder text = new StringBuilder();
     private int shown;
@@ -32,7 +32,7 @@ final class Difference {
         try {
             deltas = DiffUtils.diff(old, now, new Limit()).getDeltas();
         } catch (TooManyEdits e) {
-            return "  more than " + MOST_EDITS + " lines differ: " + old.size() + " lines in the folder, " + now.size()
+            return "  more than " + MAX_EDITS + " lines differ: " + old.size() + " lines in the folder, " + now.size()
                     + " from the stacks\n";
         }
         RedactedSource shownOld = new RedactedSource(before, Redactor.ofText(before));
@@ -62,7 +62,7 @@ final class Difference {
 
         @Override
         public void diffStep(int edits, int most) {
-            if (edits > MOST_EDITS) {
+            if (edits > MAX_EDITS) {
                 throw new TooManyEdits();
             }
         }
@@ -84,7 +84,7 @@ final class Difference {
     }
 
     private void add(String line) {
-        if (shown < MOST) {
+        if (shown < MAX_LINES) {
             text.append(line).append('\n');
             shown++;
         } else {

@@ -13,12 +13,12 @@ import java.util.Set;
 
 /** The findings of a project. A finding that several environments share is reported once, with their names. */
 final class Findings {
-    private final boolean areNamed;
+    private final boolean showsEnvironments;
     private final Map<Finding, Set<String>> environments = new LinkedHashMap<>();
 
     /** @param areNamed whether each finding names its environments, which is redundant if there is only one */
     Findings(boolean areNamed) {
-        this.areNamed = areNamed;
+        this.showsEnvironments = areNamed;
     }
 
     void add(String environment, Collection<Finding> findings) {
@@ -71,7 +71,7 @@ final class Findings {
     }
 
     private Finding named(Finding finding, Set<String> names) {
-        if (!areNamed || names.isEmpty()) {
+        if (!showsEnvironments || names.isEmpty()) {
             return finding;
         }
         List<String> titles = new ArrayList<>();

@@ -45,12 +45,12 @@ record Index(String owner, List<String> names) {
         }
         FileText read = FileText.of(bytes.get());
         if (!read.fault().isEmpty()) {
-            throw Problem.wrong(read.refusal(FileNames.text(folder.path().resolve(FILE))));
+            throw Problem.wrong(read.errorMessage(FileNames.text(folder.path().resolve(FILE))));
         }
         String list = read.text();
         for (String line : list.lines().toList()) {
             if (line.startsWith(OWNER)) {
-                refuseStranger(folder, line.substring(OWNER.length()), owner);
+                requireSameOwner(folder, line.substring(OWNER.length()), owner);
             }
         }
         List<String> names = names(list);
@@ -74,7 +74,7 @@ record Index(String owner, List<String> names) {
         return names;
     }
 
-    private static void refuseStranger(OutputFolder folder, String found, String owner) throws Problem {
+    private static void requireSameOwner(OutputFolder folder, String found, String owner) throws Problem {
         if (!found.equals(owner)) {
             throw Problem.wrong("the folder " + folder.path() + " contains the manifests of " + found + ", but "
                     + (owner.isEmpty() ? "this run has no owner" : "this project is " + owner)
@@ -94,7 +94,7 @@ record Index(String owner, List<String> names) {
 
     private static void refuseOutside(OutputFolder folder, String name) throws Problem {
         try {
-            folder.refuseOutside(name);
+            folder.requireInside(name);
         } catch (IllegalArgumentException e) {
             throw unknown(folder, name, "is outside that folder");
         }

@@ -78,7 +78,7 @@ public enum Layout {
     }
 
     /** The file or the folder that holds the manifests of a stack. */
-    Path place(Path folder, String name) {
+    Path path(Path folder, String name) {
         return folder.resolve(this == STACK ? name + YAML : name);
     }
 
@@ -106,7 +106,7 @@ public enum Layout {
      *
      * @throws Problem if two stacks have the same file name, or a name is reserved
      */
-    static void refuse(Map<Planned, String> names) throws Problem {
+    static void validateNames(Map<Planned, String> names) throws Problem {
         Map<String, Planned> owners = new HashMap<>();
         for (Map.Entry<Planned, String> named : names.entrySet()) {
             Planned planned = named.getKey();

@@ -46,14 +46,14 @@ final class Output {
 
     void add(Part.File file) {
         wanted.add(file.name());
-        if (!file.isThere()) {
+        if (!file.isUpToDate()) {
             different.put(file.name(), file.text());
             origins.put(file.name(), file.origin());
         }
     }
 
     void add(String name, String text) throws IOException {
-        add(new Part.File(name, folder.holds(name, text.getBytes(StandardCharsets.UTF_8)), () -> text, ""));
+        add(new Part.File(name, folder.hasContent(name, text.getBytes(StandardCharsets.UTF_8)), () -> text, ""));
     }
 
     /** Whether neither this run nor the previous one has any files. */
@@ -109,7 +109,7 @@ final class Output {
     }
 
     /** Generated files whose stack or object was removed. */
-    List<String> leftBehind() throws IOException {
+    List<String> obsolete() throws IOException {
         Set<String> left = new TreeSet<>(lostFromIndex());
         left.addAll(before.names());
         List<String> generated = new ArrayList<>();
@@ -122,7 +122,7 @@ final class Output {
     }
 
     /** Generated files that would be deleted if no pattern kept them. */
-    List<String> keptBehind() throws IOException {
+    List<String> obsoleteButKept() throws IOException {
         List<String> names = new ArrayList<>();
         for (String name : before.names()) {
             if (kept.matches(name) && !kept.names(name) && isObsolete(name)) {
@@ -180,7 +180,7 @@ final class Output {
 
     /** Manifests that this project did not generate. Applying the folder applies them too. */
     List<String> foreign() throws IOException {
-        Set<String> left = new HashSet<>(leftBehind());
+        Set<String> left = new HashSet<>(obsolete());
         List<String> foreign = new ArrayList<>();
         for (String name : folder.list()) {
             if (isManifest(name) && !wanted.contains(name) && !left.contains(name) && !kept.matches(name)) {
@@ -191,14 +191,14 @@ final class Output {
     }
 
     /** The fix for {@link #foreign()} files, with the options to type. */
-    String mendForeign(List<String> foreign) {
+    String fixForForeign(List<String> foreign) {
         String them = foreign.size() == 1 ? "it" : "them";
         return "delete " + them + ", or keep " + them + " with " + kept.adding(foreign);
     }
 
     /** Whether the index has to be written. */
     boolean indexDiffers() throws IOException {
-        return !folder.holds(Index.FILE, index().text());
+        return !folder.hasContent(Index.FILE, index().text());
     }
 
     /**
@@ -207,7 +207,7 @@ final class Output {
      * <p>The index is written first, with old and new names, so that the next run can clean up after an interrupted one.
      */
     void write() throws Problem, IOException {
-        List<String> left = leftBehind();
+        List<String> left = obsolete();
         folder.removeDrafts();
         if (!different.isEmpty() || !left.isEmpty()) {
             Set<String> both = new TreeSet<>(wanted);
@@ -225,7 +225,7 @@ final class Output {
 
     private void write(String name, byte[] bytes) throws Problem {
         try {
-            if (!folder.holds(name, bytes)) {
+            if (!folder.hasContent(name, bytes)) {
                 folder.write(name, bytes);
             }
         } catch (IOException e) {

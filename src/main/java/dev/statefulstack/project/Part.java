@@ -18,9 +18,9 @@ record Part(
     /**
      * A generated file.
      *
-     * @param isThere whether the folder has it with identical bytes
+     * @param isUpToDate whether the folder has it with identical bytes
      * @param text renders it again
      * @param origin the source line that defines it, or empty; converted to a string lazily
      */
-    record File(String name, boolean isThere, Supplier<String> text, Object origin) {}
+    record File(String name, boolean isUpToDate, Supplier<String> text, Object origin) {}
 }

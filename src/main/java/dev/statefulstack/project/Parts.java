@@ -38,7 +38,7 @@ record Parts(
         String prefix,
         OutputFolder folder) {
     /** The number of stacks whose complete manifests are in memory at once. */
-    private static final int AT_A_TIME = 64;
+    private static final int BATCH_SIZE = 64;
 
     /** Returns one result per namespace, in order of first use. */
     List<Part> all(Progress progress) throws IOException {
@@ -76,12 +76,12 @@ record Parts(
     }
 
     /** Builds stacks in batches. Each then keeps only what differs from the first stack of its class. */
-    private static StackGroup gather(List<Planned> stacks, Consumer<Made> kept, Progress progress) {
+    private static StackGroup gather(List<Planned> stacks, Consumer<Built> kept, Progress progress) {
         StackGroup group = new StackGroup();
         Map<Class<?>, Manifests> first = new HashMap<>();
-        for (int start = 0; start < stacks.size(); start += AT_A_TIME) {
-            List<Planned> some = stacks.subList(start, Math.min(start + AT_A_TIME, stacks.size()));
-            for (Made made : some.parallelStream().map(Made::of).toList()) {
+        for (int start = 0; start < stacks.size(); start += BATCH_SIZE) {
+            List<Planned> some = stacks.subList(start, Math.min(start + BATCH_SIZE, stacks.size()));
+            for (Built made : some.parallelStream().map(Built::of).toList()) {
                 kept.accept(made);
                 group.addAll(made.sharing(first));
             }
@@ -91,13 +91,13 @@ record Parts(
     }
 
     /** One built stack. Its group is empty if the stack has errors. */
-    private record Made(Planned planned, StackGroup group, List<Finding> remarks, List<Links> links) {
-        static Made of(Planned stack) {
+    private record Built(Planned planned, StackGroup group, List<Finding> remarks, List<Links> links) {
+        static Built of(Planned stack) {
             StackGroup group = new StackGroup();
             stack.addTo(group);
             List<Links> links =
                     group.members().stream().map(StackGroup.Member::links).toList();
-            return new Made(stack, group, group.remarks(), links);
+            return new Built(stack, group, group.remarks(), links);
         }
 
         StackGroup sharing(Map<Class<?>, Manifests> first) {
@@ -146,7 +146,7 @@ record Parts(
         for (Map.Entry<String, String> file :
                 layout.files(member.manifests(), name, stack.source()).entrySet()) {
             String key = file.getKey();
-            boolean isThere = isThere(prefix + key, file.getValue());
+            boolean isThere = isUpToDate(prefix + key, file.getValue());
             if (!isThere) {
                 rendering.needed.add(key);
             }
@@ -177,12 +177,12 @@ record Parts(
 
     /** Whether the folder has no manifests of the stack. */
     private boolean isNew(Planned stack) {
-        return !Files.exists(layout.place(folder.path(), prefix + names.get(stack)));
+        return !Files.exists(layout.path(folder.path(), prefix + names.get(stack)));
     }
 
-    private boolean isThere(String name, String text) {
+    private boolean isUpToDate(String name, String text) {
         try {
-            return folder.holds(name, text.getBytes(StandardCharsets.UTF_8));
+            return folder.hasContent(name, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

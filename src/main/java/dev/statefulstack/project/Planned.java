@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param line where it was emitted or provided
  * @param source the class or script that defines it, with the same name on every machine
- * @param made its manifests, if they are already built
+ * @param builtManifests its manifests, if they are already built
  */
 record Planned(
         AnyStack stack,
         String line,
         String source,
-        @Nullable Manifests made) {
+        @Nullable Manifests builtManifests) {
     static Planned of(StackGroup.Member member, String source) {
         return new Planned(member.stack(), member.line(), source, member.manifests());
     }
 
     Manifests manifests() {
-        return made == null ? stack.manifests() : made;
+        return builtManifests == null ? stack.manifests() : builtManifests;
     }
 
     /** Adds it to stacks that are checked together. */
     void addTo(StackGroup group) {
-        if (made == null) {
+        if (builtManifests == null) {
             group.add(stack, line);
         } else {
-            group.add(new StackGroup.Member(stack, made, line));
+            group.add(new StackGroup.Member(stack, builtManifests, line));
         }
     }
 }

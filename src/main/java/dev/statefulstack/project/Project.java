@@ -99,16 +99,16 @@ public final class Project {
             err.println(Printable.text("warning  " + target.folder() + ": " + String.join(", ", foreign)
                     + (foreign.size() == 1 ? " is" : " are") + " not generated from a stack"
                     + "\n  why: applying the folder applies " + (foreign.size() == 1 ? "it" : "them") + " too"
-                    + "\n  fix: " + output.mendForeign(foreign)));
+                    + "\n  fix: " + output.fixForForeign(foreign)));
         }
-        List<String> stale = output.keptBehind();
+        List<String> stale = output.obsoleteButKept();
         if (!stale.isEmpty()) {
             err.println(Printable.text("warning  " + target.folder() + ": no longer generated, but not deleted, because"
                     + " a pattern of --keep matches: " + String.join(", ", stale)
                     + "\n  why: applying the folder still applies these objects"
                     + "\n  fix: delete the files if you want to remove the objects, and narrow the pattern to your own files"));
         }
-        List<String> left = output.leftBehind();
+        List<String> left = output.obsolete();
         Set<String> changing = new TreeSet<>(output.different().keySet());
         changing.addAll(left);
         before.accept(changing);
@@ -132,7 +132,7 @@ public final class Project {
             return NO_STACKS;
         }
         Staleness staleness = new Staleness(new OutputFolder(target.folder()), output);
-        if (staleness.isAny()) {
+        if (staleness.isStale()) {
             throw Problem.wrong(staleness.report(fixHint));
         }
         return target.folder() + ": " + files(output) + ", all up to date";
@@ -146,7 +146,7 @@ public final class Project {
      */
     public String print(List<String> environments) throws Problem, IOException {
         StringBuilder all = new StringBuilder();
-        for (StackGroup group : sound(planned(environments), environments).values()) {
+        for (StackGroup group : validated(planned(environments), environments).values()) {
             String yaml = group.joined().yaml();
             all.append(all.length() > 0 && !yaml.isEmpty() ? YamlWriter.SEPARATOR : "")
                     .append(yaml);
@@ -163,7 +163,7 @@ public final class Project {
     public String requirements(List<String> environments) throws Problem, IOException {
         Map<String, List<Requirement>> all = new LinkedHashMap<>();
         for (Map.Entry<String, StackGroup> environment :
-                sound(planned(environments), environments).entrySet()) {
+                validated(planned(environments), environments).entrySet()) {
             all.put(environment.getKey(), environment.getValue().joined().requirements());
         }
         return Printable.text(Checklist.text(all));
@@ -178,14 +178,14 @@ public final class Project {
      */
     public String images(boolean pairs, List<String> environments) throws Problem, IOException {
         Map<String, String> all = new TreeMap<>();
-        for (StackGroup environment : sound(planned(environments), environments).values()) {
+        for (StackGroup environment : validated(planned(environments), environments).values()) {
             all.putAll(environment.joined().images());
         }
         StringBuilder text = new StringBuilder();
         all.forEach((image, source) -> {
             if (!pairs) {
                 text.append(image).append('\n');
-            } else if (!source.equals(Registries.full(image))) {
+            } else if (!source.equals(Registries.normalize(image))) {
                 text.append(source).append(' ').append(image).append('\n');
             }
         });
@@ -233,11 +233,11 @@ public final class Project {
             all.put(name, new Folder(new LinkedHashMap<>(), new LinkedHashMap<>()));
         }
         for (Map.Entry<String, StackGroup> environment :
-                sound(planned, environments).entrySet()) {
+                validated(planned, environments).entrySet()) {
             List<Planned> stacks =
                     Objects.requireNonNull(planned.get(environment.getKey())).stacks();
             Map<Planned, String> names = Layout.names(stacks);
-            Layout.refuse(names);
+            Layout.validateNames(names);
             Folder folder = Objects.requireNonNull(all.get(environment.getKey()));
             List<StackGroup.Member> members = environment.getValue().members();
             for (int i = 0; i < members.size(); i++) {
@@ -259,7 +259,7 @@ public final class Project {
      * @param environments the environments to include; all if empty
      * @throws Problem if one has errors
      */
-    private Map<String, StackGroup> sound(Map<String, PlannedEnvironment> planned, List<String> environments)
+    private Map<String, StackGroup> validated(Map<String, PlannedEnvironment> planned, List<String> environments)
             throws Problem {
         Map<String, StackGroup> groups = new LinkedHashMap<>();
         Findings errors = new Findings(planned.size() > 1);
@@ -280,7 +280,7 @@ public final class Project {
             }
         }
         whole.check(errors, remarks);
-        remarks.say(err);
+        remarks.print(err);
         refuse(errors.all());
         return groups;
     }
@@ -325,10 +325,10 @@ public final class Project {
             }
         }
         whole.check(errors, remarks);
-        remarks.say(err);
+        remarks.print(err);
         refuse(errors.all());
         for (Map<Planned, String> names : allNames) {
-            Layout.refuse(names);
+            Layout.validateNames(names);
         }
         output.refuseClashes();
         return output;

@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class Remarks {
     private final boolean infos;
-    private final Findings told;
+    private final Findings printed;
     private final Findings counted;
 
     /**
@@ -24,24 +24,24 @@ final class Remarks {
      */
     Remarks(boolean areNamed, boolean infos) {
         this.infos = infos;
-        told = new Findings(areNamed);
+        printed = new Findings(areNamed);
         counted = new Findings(areNamed);
     }
 
     void add(String environment, List<Finding> findings, boolean isNew) {
         for (Finding finding : findings) {
             boolean isCounted = finding.severity() == Severity.INFO && !infos && !isNew;
-            (isCounted ? counted : told).add(environment, List.of(finding));
+            (isCounted ? counted : printed).add(environment, List.of(finding));
         }
     }
 
     /** Adds a finding that already names its environments. */
     void add(Finding finding) {
-        told.add(finding);
+        printed.add(finding);
     }
 
-    void say(PrintStream err) {
-        for (Finding finding : told.all()) {
+    void print(PrintStream err) {
+        for (Finding finding : printed.all()) {
             err.println(Printable.text(String.valueOf(finding)));
         }
         int count = counted.all().size();

@@ -72,7 +72,7 @@ public record Sources(
             try {
                 StackGroup emitted = new ScriptRunner(err, err, cache).stacks(script.toString());
                 group(groups, environment(script))
-                        .addAll(emitted, script.equals(scripts) ? String.valueOf(script.getFileName()) : below(script));
+                        .addAll(emitted, script.equals(scripts) ? String.valueOf(script.getFileName()) : relativePath(script));
             } catch (Problem e) {
                 problems.add(e);
             }
@@ -116,7 +116,7 @@ public record Sources(
         if (script.equals(scripts)) {
             return "";
         }
-        String name = below(Objects.requireNonNull(script.getParent()));
+        String name = relativePath(Objects.requireNonNull(script.getParent()));
         try {
             return name.isEmpty() ? name : Environment.of(name).name();
         } catch (IllegalArgumentException e) {
@@ -125,7 +125,7 @@ public record Sources(
     }
 
     /** The path relative to the scripts folder, the same on every machine. */
-    private String below(Path path) {
+    private String relativePath(Path path) {
         return Objects.requireNonNull(scripts).relativize(path).toString().replace('\\', '/');
     }
 

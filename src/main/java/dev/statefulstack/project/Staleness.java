@@ -12,26 +12,26 @@ import java.util.function.Supplier;
 /** The differences between an output folder and the current stacks. */
 final class Staleness {
     /** The number of files shown with a diff. The others are only listed. */
-    private static final int MOST = 10;
+    private static final int MAX_DIFFS = 10;
 
     private final OutputFolder folder;
     private final Output output;
-    private final List<String> leftBehind;
+    private final List<String> obsolete;
     private final List<String> foreign;
 
     Staleness(OutputFolder folder, Output output) throws IOException {
         this.folder = folder;
         this.output = output;
-        leftBehind = output.leftBehind();
+        obsolete = output.obsolete();
         foreign = output.foreign();
     }
 
-    boolean isAny() throws IOException {
-        return isMendedByWriting() || !foreign.isEmpty();
+    boolean isStale() throws IOException {
+        return isFixedByGenerating() || !foreign.isEmpty();
     }
 
-    private boolean isMendedByWriting() throws IOException {
-        return !output.different().isEmpty() || !leftBehind.isEmpty() || output.indexDiffers();
+    private boolean isFixedByGenerating() throws IOException {
+        return !output.different().isEmpty() || !obsolete.isEmpty() || output.indexDiffers();
     }
 
     /** @param fixHint the command that updates the folder */
@@ -47,7 +47,7 @@ final class Staleness {
             } else {
                 changed++;
                 files.append("\nchanged  ").append(file.getKey());
-                if (changed <= MOST) {
+                if (changed <= MAX_DIFFS) {
                     files.append("  (- in the folder, + from the stacks)\n")
                             .append(Difference.between(
                                     text(there.get()), file.getValue().get()));
@@ -56,7 +56,7 @@ final class Staleness {
                 }
             }
         }
-        for (String name : leftBehind) {
+        for (String name : obsolete) {
             files.append("\nextra    ").append(name).append("  (generated for a removed stack)\n");
         }
         for (String name : foreign) {
@@ -65,7 +65,7 @@ final class Staleness {
                     .append("  (not generated from a stack; applying the folder applies it too)\n");
         }
         if (!foreign.isEmpty()) {
-            files.append("  fix: ").append(output.mendForeign(foreign)).append('\n');
+            files.append("  fix: ").append(output.fixForForeign(foreign)).append('\n');
         }
         if (files.isEmpty()) {
             files.append("\nchanged  ").append(Index.FILE).append("  (the list of generated files)\n");
@@ -73,9 +73,9 @@ final class Staleness {
         StringJoiner counts = new StringJoiner(", ");
         counts.add(missing + " missing");
         counts.add(changed + " changed");
-        counts.add(leftBehind.size() + foreign.size() + " extra");
+        counts.add(obsolete.size() + foreign.size() + " extra");
         return folder.path() + " does not match the stacks: " + counts + "\n" + files
-                + (isMendedByWriting() ? "\nfix: " + fixHint : "");
+                + (isFixedByGenerating() ? "\nfix: " + fixHint : "");
     }
 
     private static String text(byte[] bytes) {

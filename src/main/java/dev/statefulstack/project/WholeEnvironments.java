@@ -11,11 +11,11 @@ import java.util.Map;
 /** Runs the checks that need all stacks of an environment. */
 final class WholeEnvironments {
     private final Map<String, List<Links>> links = new LinkedHashMap<>();
-    private boolean areAll;
+    private boolean isComplete;
 
     /** @param areAll whether all environments of the project are included */
     WholeEnvironments(boolean areAll) {
-        this.areAll = areAll;
+        this.isComplete = areAll;
     }
 
     /** @param sound the links of the stacks without errors; if a stack has errors, the environment's Services are unknown */
@@ -24,13 +24,13 @@ final class WholeEnvironments {
                 && sound.size() == environment.stacks().size()) {
             links.put(name, sound);
         } else {
-            areAll = false;
+            isComplete = false;
         }
     }
 
     /** Adds these checks' findings, which replace less specific findings about the same mistake. */
     void check(Findings errors, Remarks remarks) {
-        for (Finding finding : Environments.check(links, areAll)) {
+        for (Finding finding : Environments.check(links, isComplete)) {
             errors.remove(finding.rule().replaced());
             if (finding.severity() == Severity.ERROR) {
                 errors.add(finding);

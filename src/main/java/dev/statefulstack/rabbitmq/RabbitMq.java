@@ -2,7 +2,7 @@ package dev.statefulstack.rabbitmq;
 
 import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Actions;
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
@@ -38,17 +38,17 @@ public final class RabbitMq {
             .series("4.1.8", "2026-01-30")
             .series("4.2.9", "2026-07-31")
             .series("4.3.8", "")
-            .way("3.9", "3.10")
-            .way("3.10", "3.11")
-            .way("3.11.18", "3.12")
-            .way("3.12", "3.13")
-            .way("3.13", "4.0")
-            .way("4.2", "4.3");
+            .upgradePath("3.9", "3.10")
+            .upgradePath("3.10", "3.11")
+            .upgradePath("3.11.18", "3.12")
+            .upgradePath("3.12", "3.13")
+            .upgradePath("3.13", "4.0")
+            .upgradePath("4.2", "4.3");
 
     public static final SystemSpec SPEC = SystemSpec.of("rabbitmq")
             // rabbitmq/rabbitmq-website docs/clustering.md, docs/quorum-queues and docs/upgrade.md.
-            .growing(RabbitMq::grow)
-            .shrinking(RabbitMq::shrink)
+            .scaleUp(RabbitMq::grow)
+            .scaleDown(RabbitMq::shrink)
             .upgrading(RabbitMq::upgrade)
             .downgrading(set -> Remedy.fix("keep the version: RabbitMQ does not support downgrades"))
             .health(RabbitMqHealth::question)
@@ -61,9 +61,9 @@ public final class RabbitMq {
             // The management and Prometheus plugins.
             .ports(15672, 15692)
             .credentials(container -> RabbitMqCredentials.ALL)
-            .endings(
+            .fatalMessages(
                     // rabbitmq/rabbitmq-server rabbit_ff_registry_factory.erl.
-                    new Ending(
+                    new FatalMessage(
                             "It must be enabled before upgrading RabbitMQ",
                             "the old version ran without a feature flag that this version requires. Roll back to the old"
                                     + " image, wait until all pods are running, run rabbitmqctl enable_feature_flag all in"
@@ -71,14 +71,14 @@ public final class RabbitMq {
                             "rabbitmqctl",
                             "list_feature_flags"),
                     // erlang/otp lib/kernel/src/auth.erl check_attributes.
-                    new Ending(
+                    new FatalMessage(
                             "must be accessible by owner only",
                             "fsGroup made the Erlang cookie file group-accessible, which Erlang rejects. Add an"
                                     + " init container with the same volume and the same user that runs chmod 600"
                                     + " /var/lib/rabbitmq/.erlang.cookie"),
                     // rabbitmq/rabbitmq-server rabbit_prelaunch_errors.erl, rabbit_mnesia.erl; cluster-operator pull
                     // request 1205.
-                    new Ending(
+                    new FatalMessage(
                                     "timeout_waiting_for_tables|Timeout contacting cluster nodes|you should start the other nodes first, then",
                                     "it waits for pods that Kubernetes starts only when this one is ready. Set"
                                             + " podManagementPolicy: Parallel: kubectl delete statefulset <name>"
@@ -88,7 +88,7 @@ public final class RabbitMq {
                             .when(set -> !Nodes.text(set.document().root(), "spec", "podManagementPolicy")
                                     .equals("Parallel")),
                     // rabbitmq/rabbitmq-server rabbit_khepri.erl format_inconsistent_cluster_message.
-                    new Ending(
+                    new FatalMessage(
                                     "thinks it's clustered with node",
                                     "the other node no longer lists this one: this node was removed, or the other one lost its"
                                             + " volume",
@@ -222,8 +222,8 @@ public final class RabbitMq {
 
     private static boolean hasShortName(Server server) {
         return server.replicas() > 1
-                && !server.isUnseen(NODE_NAME)
-                && !server.isMadeFromAddress(NODE_NAME)
+                && !server.mayBeSetElsewhere(NODE_NAME)
+                && !server.usesPodIp(NODE_NAME)
                 && !server.env(NODE_NAME).contains(".")
                 && !server.podText("setHostnameAsFQDN").equals("true");
     }
@@ -231,7 +231,7 @@ public final class RabbitMq {
     private static boolean lacksLongNames(Server server) {
         return server.replicas() > 1
                 && server.env(NODE_NAME).contains(".")
-                && !server.isUnseen(LONG_NAMES)
+                && !server.mayBeSetElsewhere(LONG_NAMES)
                 && !server.env(LONG_NAMES).matches("true|yes|1");
     }
 
@@ -246,6 +246,6 @@ public final class RabbitMq {
         return server.replicas() > 1
                 && !inHome
                 && server.variable("RABBITMQ_ERLANG_COOKIE") == null
-                && !server.isUnseen("RABBITMQ_ERLANG_COOKIE");
+                && !server.mayBeSetElsewhere("RABBITMQ_ERLANG_COOKIE");
     }
 }

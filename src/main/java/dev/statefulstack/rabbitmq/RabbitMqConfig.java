@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Renders {@code rabbitmq.conf} and {@code enabled_plugins}. */
 final class RabbitMqConfig {
     /** The first version with unlimited peer discovery retries. Source: rabbitmq/rabbitmq-server v4.1.0 rabbit.schema. */
-    private static final Version PATIENT = Version.of(4, 1, 0);
+    private static final Version UNLIMITED_DISCOVERY_RETRIES = Version.of(4, 1, 0);
 
     /** Source: release notes of 3.13.3. */
     private static final Version DEFAULT_QUEUE_TYPE = Version.of(3, 13, 3);
@@ -76,7 +76,7 @@ final class RabbitMqConfig {
         lines.put("auth_mechanisms.1", "PLAIN");
         lines.put("auth_mechanisms.2", "AMQPLAIN");
         if (options.find(RabbitMqStack.TLS) != null) {
-            encryption(options.find(RabbitMqStack.PLAIN_TOO) != null, options.values(RabbitMqStack.PLUGIN));
+            encryption(options.find(RabbitMqStack.ALSO_WITHOUT_TLS) != null, options.values(RabbitMqStack.PLUGIN));
         }
         if (options.find(RabbitMqStack.DEFINITIONS) != null) {
             lines.put("load_definitions", RabbitMqStack.DEFINITIONS_FOLDER);
@@ -115,7 +115,7 @@ final class RabbitMqConfig {
         lines.put("cluster_formation.peer_discovery_backend", "classic_config");
         // A node without data that finds no peer within this many seconds forms a separate cluster, and never rejoins.
         // Before 3.13 the first node always waits that long.
-        lines.put("cluster_formation.discovery_retry_limit", isAtLeast(PATIENT) ? "unlimited" : "60");
+        lines.put("cluster_formation.discovery_retry_limit", isAtLeast(UNLIMITED_DISCOVERY_RETRIES) ? "unlimited" : "60");
         // The import of definitions waits for enough nodes for the queue replicas. Capped, so that scaling up restarts no pod.
         lines.put("cluster_formation.target_cluster_size_hint", Integer.toString(Math.min(settings.replicas(), 3)));
         if (!isAtLeast(RAFT_ONLY)) {

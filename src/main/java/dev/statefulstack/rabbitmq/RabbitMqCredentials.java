@@ -22,13 +22,13 @@ final class RabbitMqCredentials {
                     "-c",
                     "rabbitmqctl change_password \"${RABBITMQ_DEFAULT_USER:-guest}\"")
                     .generated(Format.PASSWORD),
-            Credential.of("name of the default user", Read.BY_HAND)
+            Credential.of("name of the default user", Read.STORED_IN_SERVER)
                     .variables("RABBITMQ_DEFAULT_USER")
                     .how(
                             "create the user first, with rabbitmqctl add_user, set_user_tags and set_permissions. The old user"
                                     + " stays until rabbitmqctl delete_user"),
             // rabbitmq/rabbitmq-website docs/definitions.md: an import at boot is documented to overwrite nothing.
-            Credential.of("definitions file with the users", Read.BY_HAND)
+            Credential.of("definitions file with the users", Read.STORED_IN_SERVER)
                     .files(RabbitMqStack.DEFINITIONS_FOLDER + "/2-users.json")
                     .how(
                             "nodes import new users when they restart. Change the passwords of existing users with rabbitmqctl"

@@ -1,7 +1,7 @@
 package dev.statefulstack.rabbitmq;
 
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.manifest.Server;
 import java.util.ArrayList;
@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 final class RabbitMqHealth {
     private RabbitMqHealth() {}
 
-    static Health question(Server server) {
-        return Health.of(
+    static HealthCheck question(Server server) {
+        return HealthCheck.of(
                 server.text("name"),
                 List.of("rabbitmqctl", "cluster_status", "--formatter", "json"),
                 "\"running_nodes\"",

@@ -13,9 +13,9 @@ public final class RabbitMqImport extends ImportBase<RabbitMqStack> {
     }
 
     @Override
-    protected void more(Member member, Map<String, String> lines, Input input, Calls calls) {
+    protected void addExtraCalls(Member member, Map<String, String> lines, Input input, Calls calls) {
         if (member.isBitnami()) {
-            new RabbitMqRelease(member, calls).add(input);
+            new BitnamiImport(member, calls).add(input);
         }
     }
 }

@@ -47,7 +47,7 @@ final class RabbitMqSignals {
             Panel.ofPods("Queues", Unit.NUMBER, "rabbitmq_queues{$own}"),
             Panel.ofPods(
                     "Memory used, of what sets off the alarm",
-                    Unit.SHARE,
+                    Unit.RATIO,
                     "rabbitmq_process_resident_memory_bytes{$own} / " + "rabbitmq_resident_memory_limit_bytes{$own}"),
             Panel.ofPods(
                     "Disk left before the alarm",

@@ -17,7 +17,7 @@ import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
@@ -45,7 +45,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     static final Option<String> DEFINITIONS = Option.holding("definitions", "definitions", RabbitMqStack::namesIn);
     private static final Option<Env.SecretKey> USERS = Option.of("definitions");
     static final Option<Env.SecretKey> TLS = Option.of("tls");
-    static final Option<Boolean> PLAIN_TOO = Option.of("alsoWithoutTls");
+    static final Option<Boolean> ALSO_WITHOUT_TLS = Option.of("alsoWithoutTls");
     static final Option<String> PLUGIN = Option.of("plugin");
     static final Option<KeyValue> CONFIG = Option.of("config");
 
@@ -53,9 +53,9 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     static final int AMQPS = 5671;
     static final int MANAGEMENT_TLS = 15671;
 
-    private static final String OF_COOKIE = "the Erlang cookie: a long random string that all nodes share";
-    private static final String OF_PASSWORD = "the password of the default user, an administrator";
-    private static final String OF_USERS =
+    private static final String COOKIE_DESCRIPTION = "the Erlang cookie: a long random string that all nodes share";
+    private static final String PASSWORD_DESCRIPTION = "the password of the default user, an administrator";
+    private static final String USERS_DESCRIPTION =
             "JSON with users and permissions, as rabbitmqctl export_definitions writes it";
 
     private static final String FOLDER = "/etc/rabbitmq/";
@@ -63,10 +63,10 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     static final String DEFINITIONS_FOLDER = FOLDER + "definitions";
 
     /** Quorum queues store absolute paths, so the mount path must not change. Source: tested with 3.10.8. */
-    private static final String FOLDER_OF_CHART = "/opt/bitnami/rabbitmq/.rabbitmq/mnesia";
+    private static final String BITNAMI_DATA_DIRECTORY = "/opt/bitnami/rabbitmq/.rabbitmq/mnesia";
 
     /** Seconds for quorum queues to catch up before the next node stops. */
-    private static final int PATIENCE = 120;
+    private static final int QUORUM_WAIT_SECONDS = 120;
 
     private RabbitMqStack(Options options) {
         super(RabbitMq.SPEC, withSecrets(options));
@@ -77,9 +77,9 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         String name = options.stack();
         boolean ofChart = isTakenOver(options);
         String prefix = ofChart ? "rabbitmq-" : "";
-        return options.withDefault(COOKIE, new Env.SecretKey(name, prefix + "erlang-cookie", OF_COOKIE))
+        return options.withDefault(COOKIE, new Env.SecretKey(name, prefix + "erlang-cookie", COOKIE_DESCRIPTION))
                 .withDefault(ADMIN, ofChart ? "user" : "admin")
-                .withDefault(PASSWORD, new Env.SecretKey(name, prefix + "password", OF_PASSWORD));
+                .withDefault(PASSWORD, new Env.SecretKey(name, prefix + "password", PASSWORD_DESCRIPTION));
     }
 
     /** Creates a RabbitMQ stack. Its client Service and StatefulSet are also called {@code name}. */
@@ -92,7 +92,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      * Default: the key {@code erlang-cookie} of the Secret with the stack's name.
      */
     public RabbitMqStack cookie(String secret, String key) {
-        return record(COOKIE, Env.SecretKey.of(secret, key, OF_COOKIE), secret, key);
+        return record(COOKIE, Env.SecretKey.of(secret, key, COOKIE_DESCRIPTION), secret, key);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      */
     public RabbitMqStack admin(String name, String secret, String key) {
         return record(ADMIN, name, name, secret, key)
-                .record(PASSWORD, Env.SecretKey.of(secret, key, OF_PASSWORD), name, secret, key);
+                .record(PASSWORD, Env.SecretKey.of(secret, key, PASSWORD_DESCRIPTION), name, secret, key);
     }
 
     /**
@@ -118,7 +118,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         // Some editors write a byte order mark, which JSON does not allow.
         String text = json != null && json.startsWith("\uFEFF") ? json.substring(1) : json;
         return record(DEFINITIONS, text, text, secret, key)
-                .record(USERS, Env.SecretKey.of(secret, key, OF_USERS), text, secret, key);
+                .record(USERS, Env.SecretKey.of(secret, key, USERS_DESCRIPTION), text, secret, key);
     }
 
     /** Virtual hosts, policies, exchanges and queues each have a {@code name}. */
@@ -155,7 +155,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      * Keeps the plaintext ports, such as 5672, open next to those of {@link #tls}, until all clients have migrated to TLS.
      */
     public RabbitMqStack alsoWithoutTls() {
-        return record(PLAIN_TOO, true);
+        return record(ALSO_WITHOUT_TLS, true);
     }
 
     /**
@@ -255,8 +255,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
-        rules.add(RabbitMqChecks.LINE);
-        rules.add(RabbitMqChecks.UNKNOWN);
+        rules.add(RabbitMqValidator.LINE);
+        rules.add(RabbitMqValidator.UNKNOWN);
         rules.add(SettingRules.INVALID);
         return rules;
     }
@@ -264,19 +264,19 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected void check(Settings settings, Report report) {
         super.check(settings, report);
-        new RabbitMqChecks(settings, report).run();
+        new RabbitMqValidator(settings, report).run();
     }
 
     /** The oldest supported version, which is also the oldest that the tests run. */
     @Override
-    protected Version oldest() {
+    protected Version oldestVersion() {
         return Version.of(3, 10, 0);
     }
 
     /** Source: bitnami/charts rabbitmq/templates/statefulset.yaml. */
     @Override
-    protected Role role(Settings settings) {
-        return Role.ALL;
+    protected PodRole role(Settings settings) {
+        return PodRole.ALL;
     }
 
     @Override
@@ -289,7 +289,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         Env.SecretKey cookie = options.get(COOKIE);
         CustomStack node = members.user(settings.user(999))
                 // Each node has a subdirectory with its full node name.
-                .data(isTakenOver(options) ? FOLDER_OF_CHART : RabbitMq.HOME + "/mnesia")
+                .data(isTakenOver(options) ? BITNAMI_DATA_DIRECTORY : RabbitMq.HOME + "/mnesia")
                 // The image's default command, spelled out because the bootstrap gate wraps it.
                 .command("docker-entrypoint.sh", "rabbitmq-server")
                 .port(amqp, tls == null ? 5672 : AMQPS)
@@ -309,11 +309,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 // cluster on every run. Source: RabbitMQ documentation, monitoring: health checks as probes.
                 .readiness(Probe.tcp(amqp))
                 .beforeStop("sh", "-c", stop(settings))
-                .grace(PATIENCE + 60);
+                .grace(QUORUM_WAIT_SECONDS + 60);
         if (isTakenOver(options)) {
-            node = node.env("RABBITMQ_MNESIA_BASE", FOLDER_OF_CHART);
+            node = node.env("RABBITMQ_MNESIA_BASE", BITNAMI_DATA_DIRECTORY);
         }
-        boolean isPlain = tls == null || options.find(PLAIN_TOO) != null;
+        boolean isPlain = tls == null || options.find(ALSO_WITHOUT_TLS) != null;
         for (PluginProtocol protocol : PluginProtocol.of(options.values(PLUGIN))) {
             node = isPlain ? node.port(protocol.id(), protocol.plain) : node;
             node = tls == null ? node : node.port(protocol.id() + "s", protocol.encrypted);
@@ -337,7 +337,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      * Source: rabbitmq/cluster-operator internal/resource/statefulset.go.
      */
     private static String stop(Settings settings) {
-        String wait = "rabbitmq-upgrade await_online_quorum_plus_one -t " + PATIENCE + "; ";
+        String wait = "rabbitmq-upgrade await_online_quorum_plus_one -t " + QUORUM_WAIT_SECONDS + "; ";
         return (settings.replicas() > 1 ? wait : "") + "rabbitmq-upgrade drain || true";
     }
 

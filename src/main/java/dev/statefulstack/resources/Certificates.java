@@ -3,7 +3,7 @@ package dev.statefulstack.resources;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,7 +59,7 @@ final class Certificates {
         GenericKubernetesResource resource = new GenericKubernetesResource();
         resource.setApiVersion("cert-manager.io/v1");
         resource.setKind("Certificate");
-        resource.setMetadata(factory.metadata(certificate.secret(), Role.ALL));
+        resource.setMetadata(factory.metadata(certificate.secret(), PodRole.ALL));
         resource.setAdditionalProperty("spec", spec);
         return resource;
     }

@@ -18,7 +18,7 @@ public final class Images {
     private Images() {}
 
     /** Replaces each image with its name in the registry mirror. */
-    public static void place(List<HasMetadata> resources, Registries registries) {
+    public static void applyMirrors(List<HasMetadata> resources, Registries registries) {
         if (registries.equals(Registries.NONE)) {
             return;
         }
@@ -39,7 +39,7 @@ public final class Images {
         }
         for (Container container : containers) {
             if (container != null && container.getImage() != null) {
-                container.setImage(registries.place(container.getImage()));
+                container.setImage(registries.mirrored(container.getImage()));
             }
         }
     }

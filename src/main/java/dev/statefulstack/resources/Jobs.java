@@ -1,7 +1,7 @@
 package dev.statefulstack.resources;
 
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -34,7 +34,7 @@ final class Jobs {
         JobSpec spec = new JobSpec();
         spec.setBackoffLimit(RETRIES);
         spec.setTemplate(template);
-        ObjectMeta metadata = factory.metadata(Task.name(plan.labels().stack(), task.purpose()), Role.ALL);
+        ObjectMeta metadata = factory.metadata(Task.name(plan.labels().stack(), task.purpose()), PodRole.ALL);
         if (task.schedule() != null) {
             return cronJob(metadata, task.schedule(), template(spec));
         }

@@ -20,7 +20,7 @@ final class ModelField {
     private final Field field;
     private final ScalarNode key;
     private final boolean ignored;
-    private final boolean leftOutIfEmpty;
+    private final boolean omittedIfEmpty;
     private final boolean keyed;
     private final @Nullable String refusal;
 
@@ -29,7 +29,7 @@ final class ModelField {
         this.field = field;
         this.key = ScalarNode.string(name);
         this.ignored = ignored;
-        this.leftOutIfEmpty = leftOutIfEmpty;
+        this.omittedIfEmpty = leftOutIfEmpty;
         this.keyed = field.getType() == Map.class;
         this.refusal =
                 problem == null ? null : describe(field) + " " + problem + ", which is not supported. " + CONVERT;
@@ -47,7 +47,7 @@ final class ModelField {
                 isProperty = true;
                 name = property.value().isEmpty() ? name : property.value();
             } else if (annotation instanceof JsonInclude include) {
-                leftOutIfEmpty = leavesOutEmpty(include, field);
+                leftOutIfEmpty = omitsEmpty(include, field);
             } else if (annotation instanceof JsonIgnore ignore) {
                 ignored = ignore.value();
             } else if (changesOutput(annotation)) {
@@ -61,7 +61,7 @@ final class ModelField {
     }
 
     /** Assumes the annotations that fabric8's generator puts on almost every field. A test verifies the list of exceptions. */
-    static ModelField byHabit(Field field) {
+    static ModelField byConvention(Field field) {
         boolean holdsMany = field.getType() == List.class || field.getType() == Map.class;
         return new ModelField(field, field.getName(), field.getName().equals("additionalProperties"), holdsMany, null);
     }
@@ -83,7 +83,7 @@ final class ModelField {
     /**
      * Returns the value to write, or null if Jackson omits the field.
      *
-     * @throws Refusal if the field has a value and an unsupported Jackson annotation
+     * @throws UnsupportedValueException if the field has a value and an unsupported Jackson annotation
      */
     @Nullable
     Object read(Object object) {
@@ -93,19 +93,19 @@ final class ModelField {
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("Can't read " + describe(field), e);
         }
-        if (value == null || (leftOutIfEmpty && isEmpty(value))) {
+        if (value == null || (omittedIfEmpty && isEmpty(value))) {
             return null;
         }
         if (refusal != null && !ignored) {
-            throw new Refusal(refusal);
+            throw new UnsupportedValueException(refusal);
         }
         return value;
     }
 
-    /** For tests that compare {@link #byHabit} with {@link #byAnnotations}. */
+    /** For tests that compare {@link #byConvention} with {@link #byAnnotations}. */
     @Override
     public String toString() {
-        return describe(field) + " as " + key.text() + (ignored ? ", ignored" : leftOutIfEmpty ? ", unless empty" : "")
+        return describe(field) + " as " + key.text() + (ignored ? ", ignored" : omittedIfEmpty ? ", unless empty" : "")
                 + (refusal == null ? "" : ", refused");
     }
 
@@ -117,11 +117,11 @@ final class ModelField {
                 || (value instanceof String text && text.isEmpty());
     }
 
-    private static boolean leavesOutEmpty(JsonInclude include, Field field) {
+    private static boolean omitsEmpty(JsonInclude include, Field field) {
         if (include.value() == JsonInclude.Include.NON_NULL || include.value() == JsonInclude.Include.NON_EMPTY) {
             return include.value() == JsonInclude.Include.NON_EMPTY;
         }
-        throw new Refusal(describe(field) + " has @JsonInclude(" + include.value() + "), which is not supported. "
+        throw new UnsupportedValueException(describe(field) + " has @JsonInclude(" + include.value() + "), which is not supported. "
                 + CONVERT);
     }
 

@@ -54,7 +54,7 @@ public final class ModelSchema {
 
     /** Returns the resource's schema, or null for an unknown kind. */
     public static @Nullable ModelSchema of(String apiVersion, String kind) {
-        String subpackage = room(apiVersion);
+        String subpackage = modelPackage(apiVersion);
         if (subpackage == null || kind.isEmpty() || !Character.isUpperCase(kind.charAt(0))) {
             return null;
         }
@@ -66,7 +66,7 @@ public final class ModelSchema {
     }
 
     /** Returns fabric8's subpackage for an API version, or null if it is not supported. */
-    private static @Nullable String room(String apiVersion) {
+    private static @Nullable String modelPackage(String apiVersion) {
         return switch (apiVersion) {
             case "v1" -> "";
             case "apps/v1" -> "apps.";
@@ -143,12 +143,12 @@ public final class ModelSchema {
                 && !type.isInterface()
                 && !type.isEnum()
                 && !ModelShape.isIrregular(type)
-                && !isFree(type);
+                && !isFreeForm(type);
         return known ? CLASSES.get(type) : UNKNOWN;
     }
 
     /** Matches classes with free-form content or a custom string format. */
-    private static boolean isFree(Class<?> type) {
+    private static boolean isFreeForm(Class<?> type) {
         return switch (type.getSimpleName()) {
             case "FieldsV1",
                     "MicroTime",

@@ -110,7 +110,7 @@ final class ModelShape {
             boolean byHabit = KNOWN_RELEASE && !isIrregular(level);
             for (Field field : level.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
-                    found.add(byHabit ? ModelField.byHabit(field) : ModelField.byAnnotations(field));
+                    found.add(byHabit ? ModelField.byConvention(field) : ModelField.byAnnotations(field));
                 }
             }
         }
@@ -118,7 +118,7 @@ final class ModelShape {
         fields = found.toArray(new ModelField[0]);
     }
 
-    /** @throws Refusal if objects of this class can't be written */
+    /** @throws UnsupportedValueException if objects of this class can't be written */
     static ModelShape of(Class<?> type) {
         return SHAPES.get(type);
     }
@@ -181,15 +181,15 @@ final class ModelShape {
     private static void refuseUnknown(Class<?> type) {
         String name = type.getName();
         if (type.isEnum()) {
-            throw new Refusal(name + " is an enum. Use its name as a String.");
+            throw new UnsupportedValueException(name + " is an enum. Use its name as a String.");
         }
         if (!name.startsWith(MODEL)) {
-            throw new Refusal(
+            throw new UnsupportedValueException(
                     name + " is neither a plain value (String, Boolean, number, List, Map) nor one of fabric8's"
                             + " model classes, so it is not supported. " + ModelField.CONVERT);
         }
         if (type.getSimpleName().startsWith("JSONSchemaPropsOr")) {
-            throw new Refusal(name + " has a custom Jackson serializer. " + ModelField.CONVERT);
+            throw new UnsupportedValueException(name + " has a custom Jackson serializer. " + ModelField.CONVERT);
         }
     }
 }

@@ -54,8 +54,8 @@ public final class ModelWalker {
             if (value(resource, 0) instanceof MapNode map) {
                 return map;
             }
-            throw new Refusal(resource.getClass().getName() + " is a single value. Pass the object that contains it.");
-        } catch (Refusal refusal) {
+            throw new UnsupportedValueException(resource.getClass().getName() + " is a single value. Pass the object that contains it.");
+        } catch (UnsupportedValueException refusal) {
             throw new IllegalArgumentException(message(resource, refusal), refusal);
         }
     }
@@ -74,7 +74,7 @@ public final class ModelWalker {
             return number(number);
         }
         if (depth > MAX_DEPTH) {
-            throw new Refusal("There are more than " + MAX_DEPTH + " levels. Look for an object that contains itself.");
+            throw new UnsupportedValueException("There are more than " + MAX_DEPTH + " levels. Look for an object that contains itself.");
         }
         // instanceof List or Map would scan all interfaces of a model class, so the form is cached per class.
         ModelShape shape = ModelShape.of(value.getClass());
@@ -123,7 +123,7 @@ public final class ModelWalker {
                         ? map(map, KeyOrder.INSTANCE, depth)
                         : value(value, depth);
                 entries[size++] = new MapNode.Entry(field.key(), node);
-            } catch (Refusal refusal) {
+            } catch (UnsupportedValueException refusal) {
                 throw refusal.in(field.key().text());
             }
         }
@@ -140,7 +140,7 @@ public final class ModelWalker {
             String key = entry.key().text();
             if (typed.get(key) != null) {
                 // Jackson would silently use the additional property.
-                throw new Refusal("An additional property has the same name as a field of " + type.getName()
+                throw new UnsupportedValueException("An additional property has the same name as a field of " + type.getName()
                                 + ", and both are set. Remove one of them.")
                         .in(key);
             }
@@ -155,11 +155,11 @@ public final class ModelWalker {
         int size = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             if (!(entry.getKey() instanceof String key)) {
-                throw new Refusal("The map has a key that is not a String: " + entry.getKey() + ". Use Strings as keys.");
+                throw new UnsupportedValueException("The map has a key that is not a String: " + entry.getKey() + ". Use Strings as keys.");
             }
             try {
                 entries[size++] = new MapNode.Entry(key, value(entry.getValue(), depth));
-            } catch (Refusal refusal) {
+            } catch (UnsupportedValueException refusal) {
                 throw refusal.in(key);
             }
         }
@@ -172,7 +172,7 @@ public final class ModelWalker {
         for (int i = 0; i < items.length; i++) {
             try {
                 items[i] = value(list.get(i), depth);
-            } catch (Refusal refusal) {
+            } catch (UnsupportedValueException refusal) {
                 throw refusal.in(i);
             }
         }
@@ -189,7 +189,7 @@ public final class ModelWalker {
         }
         if (number instanceof Double || number instanceof Float) {
             if (!Double.isFinite(number.doubleValue())) {
-                throw new Refusal(number + " is not a valid JSON number. Use a finite one.");
+                throw new UnsupportedValueException(number + " is not a valid JSON number. Use a finite one.");
             }
             return decimal(number.toString());
         }
@@ -197,7 +197,7 @@ public final class ModelWalker {
             String text = number.toString();
             return text.indexOf('.') < 0 && text.indexOf('E') < 0 ? integer(number) : decimal(text);
         }
-        throw new Refusal(
+        throw new UnsupportedValueException(
                 number.getClass().getName() + " is an unsupported number type. Use Integer, Long or Double.");
     }
 
@@ -220,12 +220,12 @@ public final class ModelWalker {
 
     private static ScalarNode microTime(MicroTime microTime) {
         if (microTime.getTime() == null) {
-            throw new Refusal("The MicroTime has no time. Set one, or remove the MicroTime.");
+            throw new UnsupportedValueException("The MicroTime has no time. Set one, or remove the MicroTime.");
         }
         return ScalarNode.string(microTime.getTime());
     }
 
-    private static String message(Object resource, Refusal refusal) {
+    private static String message(Object resource, UnsupportedValueException refusal) {
         String name = resource.getClass().getSimpleName();
         if (resource instanceof HasMetadata known) {
             name = known.getKind() == null ? name : known.getKind();

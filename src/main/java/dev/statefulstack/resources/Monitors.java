@@ -4,7 +4,7 @@ import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.ServicePlan;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -45,7 +45,7 @@ final class Monitors {
     }
 
     private void addTo(List<HasMetadata> resources, Exporter exporter) {
-        ServicePlan access = exporter.access(plan.labels().stack());
+        ServicePlan access = exporter.service(plan.labels().stack());
         Service service = new Services(factory, plan).build(access);
         service.getSpec().setSelector(factory.selector(exporter.pod()).getMatchLabels());
         resources.add(service);
@@ -55,12 +55,12 @@ final class Monitors {
         spec.setSelector(factory.selector(exporter.pod()));
         spec.setTemplate(new Pods(factory, plan).template(exporter));
         Deployment deployment = new Deployment();
-        deployment.setMetadata(factory.metadata(access.name(), Role.ALL));
+        deployment.setMetadata(factory.metadata(access.name(), PodRole.ALL));
         deployment.setSpec(spec);
         resources.add(deployment);
 
         if (plan.protection().networkPolicies()) {
-            resources.add(new Guards(factory, plan).networkPolicy(access.name(), exporter));
+            resources.add(new SafeguardObjects(factory, plan).networkPolicy(access.name(), exporter));
         }
     }
 
@@ -97,7 +97,7 @@ final class Monitors {
         GenericKubernetesResource resource = new GenericKubernetesResource();
         resource.setApiVersion("monitoring.coreos.com/v1");
         resource.setKind(kind);
-        resource.setMetadata(factory.metadata(plan.labels().stack(), Role.ALL));
+        resource.setMetadata(factory.metadata(plan.labels().stack(), PodRole.ALL));
         resource.getMetadata().getLabels().putAll(labels);
         resource.setAdditionalProperty("spec", spec);
         return resource;

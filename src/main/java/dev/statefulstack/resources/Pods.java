@@ -11,7 +11,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Task;
@@ -62,9 +62,9 @@ final class Pods {
         PodSpec pod = spec(group.container(), group.storage(), group.zone());
         pod.setTerminationGracePeriodSeconds((long) group.lifecycle().stop().grace());
         pod.setTopologySpreadConstraints(spread(group));
-        pod.setAutomountServiceAccountToken(!plan.placement().rights().grants().isEmpty());
+        pod.setAutomountServiceAccountToken(!plan.placement().rbac().grants().isEmpty());
         List<io.fabric8.kubernetes.api.model.Container> before = copies(group);
-        for (Container.Step step : group.lifecycle().before()) {
+        for (Container.Step step : group.lifecycle().initContainers()) {
             before.add(container(group.container().running(step), group.storage()));
         }
         pod.setInitContainers(before);
@@ -98,7 +98,7 @@ final class Pods {
         pod.setAutomountServiceAccountToken(false);
         // Service links inject variables such as KAFKA_PORT=tcp://..., which images mistake for configuration.
         pod.setEnableServiceLinks(false);
-        pod.setSecurityContext(security(container.security().user(), plan.site().givesUsers()));
+        pod.setSecurityContext(security(container.security().user(), plan.target().assignsUserIds()));
         place(pod, zone);
         pod.setVolumes(Volumes.of(storage));
         return pod;
@@ -160,7 +160,7 @@ final class Pods {
     /** Spreads members across nodes if possible, and across zones as configured. */
     private List<TopologySpreadConstraint> spread(Group group) {
         List<TopologySpreadConstraint> constraints = new ArrayList<>();
-        Role role = together(group);
+        PodRole role = spreadRole(group);
         if (plan.members(role) > 1) {
             boolean required = plan.placement().zones() == Placement.ZoneSpread.REQUIRED;
             if (group.zone() == null) {
@@ -172,8 +172,8 @@ final class Pods {
     }
 
     /** Returns the members that should not fail together: those that share a PodDisruptionBudget, which can span groups. */
-    private Role together(Group group) {
-        for (Safeguards guard : plan.parts().guards()) {
+    private PodRole spreadRole(Group group) {
+        for (Safeguards guard : plan.parts().safeguards()) {
             if (guard.role().covers(group.identity().role())) {
                 return guard.role();
             }
@@ -181,7 +181,7 @@ final class Pods {
         return group.identity().role();
     }
 
-    private TopologySpreadConstraint spread(Role role, String topology, boolean required) {
+    private TopologySpreadConstraint spread(PodRole role, String topology, boolean required) {
         TopologySpreadConstraint constraint = new TopologySpreadConstraint();
         constraint.setTopologyKey(topology);
         constraint.setMaxSkew(1);
@@ -194,19 +194,19 @@ final class Pods {
         io.fabric8.kubernetes.api.model.Container container = container(group.container(), group.storage());
         container.setPorts(ports(group.ports()));
         Lifecycle.Probes probes = group.lifecycle().probes();
-        container.setStartupProbe(killing(Probes.of(probes.startup(), group.ports()), group));
+        container.setStartupProbe(withProbeGrace(Probes.of(probes.startup(), group.ports()), group));
         container.setReadinessProbe(Probes.of(probes.readiness(), group.ports()));
-        container.setLivenessProbe(killing(Probes.of(probes.liveness(), group.ports()), group));
+        container.setLivenessProbe(withProbeGrace(Probes.of(probes.liveness(), group.ports()), group));
         container.setLifecycle(lifecycle(group.lifecycle().stop().hook()));
         return container;
     }
 
     /** Sets the probe-level grace period of a startup or liveness probe, if it differs from the pod's. */
-    private static io.fabric8.kubernetes.api.model.@Nullable Probe killing(
+    private static io.fabric8.kubernetes.api.model.@Nullable Probe withProbeGrace(
             io.fabric8.kubernetes.api.model.@Nullable Probe probe, Group group) {
         Lifecycle.Stop stop = group.lifecycle().stop();
-        if (probe != null && stop.unhealthy() != stop.grace()) {
-            probe.setTerminationGracePeriodSeconds((long) stop.unhealthy());
+        if (probe != null && stop.probeFailureGrace() != stop.grace()) {
+            probe.setTerminationGracePeriodSeconds((long) stop.probeFailureGrace());
         }
         return probe;
     }

@@ -5,7 +5,7 @@ import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Task;
@@ -41,10 +41,10 @@ public final class ResourceFactory {
 
     private List<HasMetadata> build() {
         List<HasMetadata> resources = new ArrayList<>();
-        if (!plan.placement().rights().grants().isEmpty()) {
-            new Accounts(this, plan).addTo(resources);
+        if (!plan.placement().rbac().grants().isEmpty()) {
+            new RbacObjects(this, plan).addTo(resources);
         }
-        for (ConfigData config : plan.parts().configs()) {
+        for (ConfigData config : plan.parts().configMaps()) {
             resources.add(configMap(config));
         }
         for (Certificate certificate : plan.parts().certificates()) {
@@ -53,7 +53,7 @@ public final class ResourceFactory {
             }
         }
         Services services = new Services(this, plan);
-        for (ServicePlan access : plan.parts().accesses()) {
+        for (ServicePlan access : plan.parts().services()) {
             resources.add(services.build(access));
         }
         Workloads workloads = new Workloads(this, plan);
@@ -64,8 +64,8 @@ public final class ResourceFactory {
         for (Task task : plan.parts().tasks()) {
             resources.add(jobs.build(task));
         }
-        Guards guards = new Guards(this, plan);
-        for (Safeguards guard : plan.parts().guards()) {
+        SafeguardObjects guards = new SafeguardObjects(this, plan);
+        for (Safeguards guard : plan.parts().safeguards()) {
             guards.addTo(resources, guard);
         }
         for (Monitor monitor : plan.parts().monitors()) {
@@ -76,22 +76,22 @@ public final class ResourceFactory {
 
     private ConfigMap configMap(ConfigData config) {
         ConfigMap map = new ConfigMap();
-        map.setMetadata(metadata(config.name(), Role.ALL));
+        map.setMetadata(metadata(config.name(), PodRole.ALL));
         map.getMetadata().getLabels().putAll(config.labels());
         map.setData(new LinkedHashMap<>(config.data()));
         return map;
     }
 
-    ObjectMeta metadata(String name, Role role) {
+    ObjectMeta metadata(String name, PodRole role) {
         ObjectMeta metadata = new ObjectMeta();
         metadata.setName(name);
-        metadata.setNamespace(plan.site().namespace());
+        metadata.setNamespace(plan.target().namespace());
         metadata.setLabels(new LinkedHashMap<>(plan.labels().all(role)));
         metadata.setAnnotations(new LinkedHashMap<>(plan.labels().annotations()));
         return metadata;
     }
 
-    LabelSelector selector(Role role) {
+    LabelSelector selector(PodRole role) {
         return new LabelSelector(
                 new ArrayList<>(), new LinkedHashMap<>(plan.labels().selector(role)));
     }

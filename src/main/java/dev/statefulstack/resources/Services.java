@@ -32,7 +32,7 @@ final class Services {
             }
             case BACKENDS -> spec.setClusterIP("None");
             case CLIENTS -> spec.setType("ClusterIP");
-            case OUTSIDE -> {
+            case EXTERNAL -> {
                 // The type is set below, from the external access.
             }
         }
@@ -48,18 +48,18 @@ final class Services {
         spec.setPorts(ports);
         Service service = new Service();
         service.setMetadata(factory.metadata(access.name(), access.role()));
-        if (!plan.measured(access.ports()).isEmpty()) {
+        if (!plan.scrapedPorts(access.ports()).isEmpty()) {
             service.getMetadata().getLabels().put(Labels.SCRAPE, "true");
             service.getMetadata().getLabels().put(Labels.STACK, plan.labels().stack());
         }
         service.setSpec(spec);
-        if (access.outside() != null) {
-            open(service, access.outside());
+        if (access.external() != null) {
+            open(service, access.external());
         }
         return service;
     }
 
-    private static void open(Service service, ServicePlan.Outside outside) {
+    private static void open(Service service, ServicePlan.ExternalExposure outside) {
         ServiceSpec spec = service.getSpec();
         spec.setType(outside.nodePort() == null ? "LoadBalancer" : "NodePort");
         spec.setExternalTrafficPolicy(outside.keepsClientAddress() ? "Local" : "Cluster");

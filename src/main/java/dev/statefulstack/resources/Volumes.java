@@ -56,7 +56,7 @@ final class Volumes {
         List<VolumeMount> mounts = new ArrayList<>();
         for (Storage.Claim claim : storage.claims()) {
             VolumeMount mount = mount(claim.name(), claim.mountPath());
-            mount.setSubPath(claim.folder());
+            mount.setSubPath(claim.subPath());
             mounts.add(mount);
         }
         for (Storage.Scratch scratch : storage.scratch()) {

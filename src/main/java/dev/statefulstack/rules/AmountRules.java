@@ -61,8 +61,8 @@ public final class AmountRules {
     }
 
     /** Suggests a fix for a size that Kubernetes cannot parse, or reads as bytes. */
-    public static String mend(String text, String example) {
-        String meant = Quantities.meant(text);
+    public static String sizeFix(String text, String example) {
+        String meant = Quantities.suggest(text);
         return meant == null ? "write a size such as \"" + example + "\"" : "write \"" + meant + "\"";
     }
 }

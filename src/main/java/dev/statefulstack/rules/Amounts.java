@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks memory, CPU and storage quantities. */
-final class Amounts implements Check {
+final class Amounts implements ManifestCheck {
     /** A warning, because a tiny request or PVC does not keep a pod from running. */
     private static final Rule TINY = AmountRules.UNIT.as(Severity.WARNING);
 
@@ -80,7 +80,7 @@ final class Amounts implements Check {
         String text = Nodes.text(value);
         BigDecimal amount = Quantities.parse(text);
         if (amount == null || amount.signum() < 0) {
-            String meant = resource.key().text().equals("cpu") ? null : Quantities.meant(text);
+            String meant = resource.key().text().equals("cpu") ? null : Quantities.suggest(text);
             document.report(
                     AmountRules.ILLEGAL,
                     value,
@@ -117,7 +117,7 @@ final class Amounts implements Check {
                     resource.value(),
                     path,
                     name + ": '" + text + "' is " + amount.stripTrailingZeros().toPlainString() + " bytes",
-                    AmountRules.mend(text, name.equals("memory") ? "512Mi" : "10Gi"));
+                    AmountRules.sizeFix(text, name.equals("memory") ? "512Mi" : "10Gi"));
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.StringTokenizer;
 
 /** Versions of APIs that Kubernetes has removed, from {@code removed.txt}, which RemovedApisTest makes. */
-final class ApiVersions implements Check {
+final class ApiVersions implements ManifestCheck {
     private static final Rule REMOVED = Rule.error(
             "api-version-removed",
             "the API server rejects the object: 'no matches for kind'",

@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -9,7 +9,7 @@ import dev.statefulstack.manifest.Workload;
 import java.util.List;
 
 /** Checks for replica counts that conflict with a HorizontalPodAutoscaler. */
-final class Autoscaling implements Check {
+final class Autoscaling implements ManifestCheck {
     private static final String SCALER = "HorizontalPodAutoscaler";
 
     private static final Rule TWO_OWNERS = Rule.warning(

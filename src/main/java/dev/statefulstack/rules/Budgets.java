@@ -4,7 +4,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.manifest.Amount;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks PodDisruptionBudgets against the pods that they select. */
-final class Budgets implements Check {
+final class Budgets implements ManifestCheck {
     private static final Rule MISSING = Rule.info(
             "pdb-missing",
             "draining several nodes at once may evict all members",
@@ -157,7 +157,7 @@ final class Budgets implements Check {
         for (Workload workload : all.workloads()) {
             needed |= !workload.isWithoutSelector()
                     && workload.namespace().equals(document.namespace())
-                    && ServiceRules.isSlip(
+                    && ServiceCheck.isNearMiss(
                             budget.selector(), workload.podLabels(), () -> !covered.contains(workload.document()));
         }
         document.report(

@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.MemberAddresses;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * Checks for references to Services and pods that do not exist. It reports one only if a similar name exists, because
  * operators and other repositories create Services too.
  */
-public final class CalledServices implements Check {
+public final class CalledServices implements ManifestCheck {
     private static final Rule UNKNOWN =
             Rule.warning("service-name-unknown", "the name does not resolve", "Kubernetes DNS specification");
     public static final Rule PORT = Rule.warning(
@@ -31,10 +31,10 @@ public final class CalledServices implements Check {
             Rule.warning("peer-name-unknown", "no pod will ever have this name", "Kubernetes DNS specification");
 
     /** Characters of a name per tolerated typo: short names are often similar by accident. */
-    private static final int LETTERS_FOR_A_SLIP = 5;
+    private static final int CHARACTERS_PER_TYPO = 5;
 
     /** A lower value for names whose namespace and {@code svc} prove that they refer to a Service. */
-    private static final int LETTERS_OF_FULL_NAMES = 4;
+    private static final int CHARACTERS_PER_TYPO_IF_QUALIFIED = 4;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
@@ -59,7 +59,7 @@ public final class CalledServices implements Check {
                 // One Service per member: db-0-internal, db-1-internal. A single one may have a sibling elsewhere.
                 return siblings.size() > 1 ? "one of " + String.join(", ", siblings) : "";
             }
-            int most = Math.min(2, name.length() / (full ? LETTERS_OF_FULL_NAMES : LETTERS_FOR_A_SLIP));
+            int most = Math.min(2, name.length() / (full ? CHARACTERS_PER_TYPO_IF_QUALIFIED : CHARACTERS_PER_TYPO));
             return meant.computeIfAbsent(
                     namespace + "/" + name + "/" + most,
                     key -> Nearest.to(name, byNamespace.getOrDefault(namespace, List.of()), most));

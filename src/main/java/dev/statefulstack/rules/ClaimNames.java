@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -9,7 +9,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.Map;
 
-final class ClaimNames implements Check {
+final class ClaimNames implements ManifestCheck {
     private static final Rule COLLISION = Rule.error(
             "pvc-name-collision",
             "a PVC is named <template>-<statefulset>-<ordinal>, so two StatefulSets would write to one volume",

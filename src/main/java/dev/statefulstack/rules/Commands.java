@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServerFacts;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks how Kubernetes expands variable references in variables, commands, hooks and subPathExpr. */
-final class Commands implements Check {
+final class Commands implements ManifestCheck {
     private static final Rule BRACES = Rule.warning(
             "env-brace-ref",
             "Kubernetes expands only $(NAME); without a shell, the process receives the literal string",
@@ -75,7 +75,7 @@ final class Commands implements Check {
         return values;
     }
 
-    private static boolean replacesThem(String image, Inventory all) {
+    private static boolean expandsBraces(String image, Inventory all) {
         for (ServerFacts system : all.facts()) {
             if (system.variables().hasBraces() && isNamed(image, system.images())) {
                 return true;
@@ -94,7 +94,7 @@ final class Commands implements Check {
     }
 
     private static void braces(Workload workload, MapNode container, Set<String> names, Inventory all) {
-        if (replacesThem(Nodes.text(container, "image"), all)) {
+        if (expandsBraces(Nodes.text(container, "image"), all)) {
             return;
         }
         String path = Workload.containerName(container);

@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.redact.Redactor;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Checks for plaintext passwords, tokens and private keys in ConfigMaps. */
-final class ConfigSecrets implements Check {
+final class ConfigSecrets implements ManifestCheck {
     private static final Rule IN_ACL = SettingRules.SECRET.as(Severity.WARNING);
 
     private static final Rule AS_TEXT = IN_ACL.fixInJava(

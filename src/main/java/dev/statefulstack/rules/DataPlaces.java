@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Server;
@@ -12,7 +12,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /** Checks for data that a member loses on restart: it is not on a volume, or is tied to an address that changes. */
-final class DataPlaces implements Check {
+final class DataPlaces implements ManifestCheck {
     private static final Rule ELSEWHERE = Rule.warning(
             "data-beside-volume",
             "data that a container writes outside its volumes is lost when the pod is replaced, for example by an update",
@@ -108,7 +108,7 @@ final class DataPlaces implements Check {
 
     /** Whether a variable, an argument or a file sets another directory. A source that is not in the input may do so. */
     private static boolean isMoved(Server server, ServerFacts.Data data, Inventory all) {
-        if (SeparateData.hasUnseenFile(server.set(), all)
+        if (SeparateData.mountsUnknownConfigMap(server.set(), all)
                 || !Nodes.items(server.container(), "envFrom").isEmpty()) {
             return true;
         }
@@ -122,7 +122,7 @@ final class DataPlaces implements Check {
     }
 
     private static void identity(Server server, String setting) {
-        if (!server.set().claimTemplates().isEmpty() && server.isMadeFromAddress(setting)) {
+        if (!server.set().claimTemplates().isEmpty() && server.usesPodIp(setting)) {
             server.report(
                     ADDRESS,
                     setting.startsWith("-") ? "args" : "env " + setting,

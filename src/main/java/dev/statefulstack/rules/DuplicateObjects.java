@@ -2,14 +2,14 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Checks for objects that are defined twice. */
-public final class DuplicateObjects implements Check {
+public final class DuplicateObjects implements ManifestCheck {
     public static final Rule DUPLICATE = Rule.error(
             "object-duplicate",
             "when they are applied, the second one replaces the first",

@@ -58,7 +58,7 @@ public final class EnvRules {
      *
      * @param version the oldest target version of Kubernetes; null for the newest
      */
-    public static @Nullable String mendName(String name, @Nullable KubernetesVersion version) {
+    public static @Nullable String nameFix(String name, @Nullable KubernetesVersion version) {
         if (Names.isEnvName(name)) {
             return null;
         }

@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the valueFrom sources of environment variables. */
-final class EnvSources implements Check {
+final class EnvSources implements ManifestCheck {
     private static final Rule FIELD = Rule.error(
             "env-field-ref-unsupported",
             "the API server rejects the pod: the downward API exposes only a few fields as variables",

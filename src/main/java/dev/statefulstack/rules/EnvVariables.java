@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the environment variables of every container. */
-final class EnvVariables implements Check {
+final class EnvVariables implements ManifestCheck {
     @Override
     public List<Rule> rules() {
         return List.of(
@@ -52,7 +52,7 @@ final class EnvVariables implements Check {
         Set<String> defined = new HashSet<>();
         for (MapNode variable : variables) {
             String name = Nodes.text(variable, "name");
-            String fix = EnvRules.mendName(name, version);
+            String fix = EnvRules.nameFix(name, version);
             if (fix != null) {
                 document.report(
                         EnvRules.NAME,

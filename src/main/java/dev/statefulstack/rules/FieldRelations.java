@@ -278,7 +278,7 @@ final class FieldRelations {
             for (MapNode.Entry entry : amounts.entries()) {
                 String name = entry.key().text();
                 boolean device = name.indexOf('/') >= 0 && !name.contains("kubernetes.io/");
-                if (name.indexOf('/') < 0 && !Format.isOwnResource(name)) {
+                if (name.indexOf('/') < 0 && !Format.isStandardResource(name)) {
                     document.report(
                             CONFLICT,
                             entry.key(),

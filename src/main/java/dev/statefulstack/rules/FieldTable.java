@@ -34,7 +34,7 @@ final class FieldTable {
      *
      * @param type of the nested object; empty if its fields are unknown
      * @param unique fields that must be unique within the list; {@code item} means the item itself
-     * @param words the enumerated values; empty if the field is not an enumeration
+     * @param allowedValues the enumerated values; empty if the field is not an enumeration
      * @param format of string values
      * @param keys format of the map's keys
      */
@@ -44,9 +44,9 @@ final class FieldTable {
             boolean required,
             boolean mayBeEmpty,
             List<String> unique,
-            List<String> words,
-            long least,
-            long most,
+            List<String> allowedValues,
+            long min,
+            long max,
             @Nullable Format format,
             @Nullable Format keys) {}
 

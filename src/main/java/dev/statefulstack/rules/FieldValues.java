@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the API server accepts each field's value, and the combination of fields. */
-final class FieldValues implements Check {
+final class FieldValues implements ManifestCheck {
     private static final Rule ILLEGAL = Rule.error(
             "value-illegal",
             "the API server rejects the object",
@@ -32,7 +32,7 @@ final class FieldValues implements Check {
     private static final int MOST_SHOWN = 40;
 
     /** The path of a value. It is formatted only for findings. */
-    private record Way(@Nullable Way before, String step) {
+    private record FieldPath(@Nullable FieldPath before, String step) {
         @Override
         public String toString() {
             if (before == null) {
@@ -54,7 +54,7 @@ final class FieldValues implements Check {
             String type = Nodes.text(document.root(), "apiVersion") + "/" + document.kind();
             Map<String, Field> fields = table.fields(type);
             if (!fields.isEmpty()) {
-                new Look(document, table, RequiredFields.isWhole(document)).object(document.root(), type, fields, null);
+                new Walker(document, table, RequiredFields.isComplete(document)).object(document.root(), type, fields, null);
                 // The API server generates names for LimitRanges, and pod templates for other tools have no name.
                 if (!document.kind().equals("LimitRange") && !document.kind().equals("Pod")) {
                     FieldRelations.check(document, document.root(), "object", true, "");
@@ -63,12 +63,12 @@ final class FieldValues implements Check {
         }
     }
 
-    private record Look(Document document, FieldTable table, boolean whole) {
-        void object(MapNode map, String type, Map<String, Field> fields, @Nullable Way way) {
+    private record Walker(Document document, FieldTable table, boolean whole) {
+        void object(MapNode map, String type, Map<String, Field> fields, @Nullable FieldPath way) {
             for (MapNode.Entry entry : map.entries()) {
                 Field field = fields.get(entry.key().text());
                 if (field != null) {
-                    value(entry.value(), field, new Way(way, field.name()));
+                    value(entry.value(), field, new FieldPath(way, field.name()));
                 }
             }
             if (whole) {
@@ -82,10 +82,10 @@ final class FieldValues implements Check {
             FieldRelations.check(document, map, type, whole, way == null ? "" : way);
         }
 
-        private void addition(MapNode map, Map<String, Field> fields, @Nullable Way way) {
+        private void addition(MapNode map, Map<String, Field> fields, @Nullable FieldPath way) {
             for (Field field : fields.values()) {
                 for (Node value : Nodes.all(map, field.name())) {
-                    value(value, field, new Way(way, field.name()));
+                    value(value, field, new FieldPath(way, field.name()));
                 }
             }
             if (whole) {
@@ -93,7 +93,7 @@ final class FieldValues implements Check {
             }
         }
 
-        private void required(MapNode map, Map<String, Field> fields, @Nullable Way way) {
+        private void required(MapNode map, Map<String, Field> fields, @Nullable FieldPath way) {
             for (Field field : fields.values()) {
                 if (field.required() && isEmpty(Nodes.find(map, field.name().split("\\.")))) {
                     document.report(
@@ -113,20 +113,20 @@ final class FieldValues implements Check {
                     || (value instanceof ListNode list && list.items().isEmpty());
         }
 
-        private void value(Node value, Field field, Way way) {
+        private void value(Node value, Field field, FieldPath way) {
             if (value instanceof ScalarNode scalar) {
                 scalar(scalar, field, way);
             } else if (value instanceof ListNode list) {
                 for (int i = 0; i < list.items().size(); i++) {
                     Node item = list.items().get(i);
-                    if (!field.words().isEmpty() && item instanceof ScalarNode && isEmpty(item)) {
+                    if (!field.allowedValues().isEmpty() && item instanceof ScalarNode && isEmpty(item)) {
                         illegal(item, way, "an item is empty", "give it a value, or remove it");
                     }
                     String name = Nodes.text(item, "name");
                     value(
                             item,
                             field,
-                            item instanceof MapNode ? new Way(way, " " + (name.isEmpty() ? "" + i : name)) : way);
+                            item instanceof MapNode ? new FieldPath(way, " " + (name.isEmpty() ? "" + i : name)) : way);
                 }
                 for (String unique : field.unique()) {
                     different(list.items(), unique, way);
@@ -144,24 +144,24 @@ final class FieldValues implements Check {
                                 "use " + field.keys().description());
                     }
                     if (entry.value() instanceof ScalarNode scalar) {
-                        scalar(scalar, field, new Way(way, key));
+                        scalar(scalar, field, new FieldPath(way, key));
                     }
                 }
             }
         }
 
-        private void scalar(ScalarNode value, Field field, Way way) {
+        private void scalar(ScalarNode value, Field field, FieldPath way) {
             String text = value.text();
             if (value.kind() == Kind.INTEGER) {
                 long number = number(text);
-                if (number < field.least() || number > field.most()) {
+                if (number < field.min() || number > field.max()) {
                     illegal(
                             value,
                             way,
                             field.name() + " is " + text,
-                            number < field.least()
-                                    ? "use " + field.least() + " or more"
-                                    : "use " + field.most() + " or less");
+                            number < field.min()
+                                    ? "use " + field.min() + " or more"
+                                    : "use " + field.max() + " or less");
                 }
             } else if (value.kind() != Kind.STRING) {
                 return; // Another rule reports a wrong type.
@@ -169,13 +169,13 @@ final class FieldValues implements Check {
                 if (!field.mayBeEmpty()) {
                     illegal(value, way, field.name() + " is empty", "remove it, or set a value");
                 }
-            } else if (!field.words().isEmpty()) {
-                if (!field.words().contains(text)) {
-                    String near = Nearest.to(text, field.words());
+            } else if (!field.allowedValues().isEmpty()) {
+                if (!field.allowedValues().contains(text)) {
+                    String near = Nearest.to(text, field.allowedValues());
                     illegal(
                             value,
                             way,
-                            field.name() + " is '" + shortened(text) + "'; allowed: " + joined(field.words()),
+                            field.name() + " is '" + shortened(text) + "'; allowed: " + joined(field.allowedValues()),
                             near.isEmpty() ? "use one of the allowed values" : "write " + near);
                 }
             } else if (field.format() != null && !field.format().accepts(text)) {
@@ -187,7 +187,7 @@ final class FieldValues implements Check {
             }
         }
 
-        private void different(List<Node> items, String unique, Way way) {
+        private void different(List<Node> items, String unique, FieldPath way) {
             Set<String> seen = new HashSet<>();
             for (Node item : items) {
                 Node value = unique.equals("item") ? item : Nodes.find(item, unique);
@@ -205,7 +205,7 @@ final class FieldValues implements Check {
             }
         }
 
-        private void illegal(Node value, Way way, String what, String fix) {
+        private void illegal(Node value, FieldPath way, String what, String fix) {
             document.report(ILLEGAL, value, way.toString(), what, fix);
         }
     }

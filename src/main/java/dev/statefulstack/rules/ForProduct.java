@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -18,12 +18,12 @@ import java.util.function.Supplier;
  * Runs one system's checks on third-party manifests. They see only that system's workloads, and one release in one
  * namespace of one directory at a time, because the input may contain several clusters of the system.
  */
-public final class ForProduct implements Check {
+public final class ForProduct implements ManifestCheck {
     /** The label that identifies a chart's release. Source: Kubernetes documentation, recommended labels. */
     private static final String INSTANCE = "app.kubernetes.io/instance";
 
     private final Predicate<MapNode> recognised;
-    private final Supplier<List<Check>> checks;
+    private final Supplier<List<ManifestCheck>> checks;
 
     /**
      * Wraps the checks of a system.
@@ -31,7 +31,7 @@ public final class ForProduct implements Check {
      * @param recognised whether a container runs the system, from an image that the checks support
      * @param checks created on demand, because loading them slows down startup
      */
-    public ForProduct(Predicate<MapNode> recognised, Supplier<List<Check>> checks) {
+    public ForProduct(Predicate<MapNode> recognised, Supplier<List<ManifestCheck>> checks) {
         this.recognised = recognised;
         this.checks = checks;
     }
@@ -39,7 +39,7 @@ public final class ForProduct implements Check {
     @Override
     public List<Rule> rules() {
         List<Rule> rules = new ArrayList<>();
-        for (Check check : checks.get()) {
+        for (ManifestCheck check : checks.get()) {
             rules.addAll(check.rules());
         }
         return rules;
@@ -68,7 +68,7 @@ public final class ForProduct implements Check {
                 together.addAll(others.getOrDefault(unlabelled, List.of()));
             }
             Inventory one = new Inventory(together, all.version());
-            for (Check check : checks.get()) {
+            for (ManifestCheck check : checks.get()) {
                 check.check(one);
             }
         }

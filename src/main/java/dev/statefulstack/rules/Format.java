@@ -76,7 +76,7 @@ enum Format {
             case SCHEDULE -> text.startsWith("@") || text.strip().split("\\s+").length == 5;
             case INDEXES -> text.matches("[0-9]+(-[0-9]+)?(,[0-9]+(-[0-9]+)?)*");
             case SYSCTL -> Names.isSubdomain(text.replace('/', '.').replace('_', '-'));
-            case RESOURCE -> isOwnResource(text) || text.equals("storage") || DOMAIN_KEY.accepts(text);
+            case RESOURCE -> isStandardResource(text) || text.equals("storage") || DOMAIN_KEY.accepts(text);
             case ISCSI_NAME -> text.matches("(iqn|eui|naa)\\..+");
             case AMOUNT -> isAmount(text);
             case SIGNED_AMOUNT -> Quantities.parse(text) != null;
@@ -95,7 +95,7 @@ enum Format {
     }
 
     /** Whether it is a standard container resource. */
-    static boolean isOwnResource(String name) {
+    static boolean isStandardResource(String name) {
         return name.equals("cpu")
                 || name.equals("memory")
                 || name.equals("ephemeral-storage")

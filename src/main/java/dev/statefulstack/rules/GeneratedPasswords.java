@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.PasswordGenerators;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Passwords of StatefulSets that the External Secrets Operator would generate a second time. */
-final class GeneratedPasswords implements Check {
+final class GeneratedPasswords implements ManifestCheck {
     private static final Rule REGENERATED = Rule.warning(
             "secret-password-regenerated",
             "a refresh, or recreating the ExternalSecret, replaces the password, while the server keeps the old one",
@@ -36,7 +36,7 @@ final class GeneratedPasswords implements Check {
             }
         }
         for (Document document : mutable) {
-            Workload reader = readers.get(document.namespace() + "/" + Secrets.givenBy(document));
+            Workload reader = readers.get(document.namespace() + "/" + Secrets.providedBy(document));
             if (reader != null) {
                 document.report(
                         REGENERATED,

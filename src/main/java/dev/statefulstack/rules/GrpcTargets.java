@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.StringTokenizer;
 
 /** Checks gRPC targets in environment variables. */
-final class GrpcTargets implements Check {
+final class GrpcTargets implements ManifestCheck {
     private static final Rule SCHEME = Rule.warning(
             "grpc-target-scheme",
             "without dns:///, some clients resolve only one address, and send all calls to that pod",

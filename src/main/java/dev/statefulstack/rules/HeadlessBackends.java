@@ -3,7 +3,7 @@ package dev.statefulstack.rules;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks Deployments behind headless Services, whose clients balance load over the DNS records. */
-final class HeadlessBackends implements Check {
+final class HeadlessBackends implements ManifestCheck {
     private static final Rule NOT_READY = Rule.error(
             "headless-deploy-publishes-not-ready",
             "clients are sent to pods that are unready or terminating; only members that must discover each other"
@@ -28,7 +28,7 @@ final class HeadlessBackends implements Check {
             "headless-deploy-hostname-set",
             "all pods get the same hostname, so it identifies none of them",
             "kubernetes/kubernetes staging/src/k8s.io/endpointslice/utils.go ShouldSetHostname");
-    private static final Rule FOREIGN = ServiceRules.FOREIGN;
+    private static final Rule FOREIGN = ServiceCheck.FOREIGN;
     private static final Rule MESH = Rule.info(
             "headless-deploy-mesh",
             "a service mesh already balances each call, and often does not balance headless Services",
@@ -97,7 +97,7 @@ final class HeadlessBackends implements Check {
                     "use labels that only one of them has");
         } else if (selected.size() == 1 && service.publishesNotReady()) {
             document.report(
-                    weighed(NOT_READY, service, all),
+                    withSeverity(NOT_READY, service, all),
                     "spec.publishNotReadyAddresses",
                     "the Service publishes pods of " + deployments.get(0).document() + " that are not ready",
                     "remove the field");
@@ -105,7 +105,7 @@ final class HeadlessBackends implements Check {
         for (Workload deployment : deployments) {
             check(deployment);
             if (service.isGrpc()) {
-                lookAtRollout(deployment, service, all);
+                checkRollout(deployment, service, all);
             }
         }
     }
@@ -130,7 +130,7 @@ final class HeadlessBackends implements Check {
      * Lowers the severity for third-party manifests: the pods may be members that discover each other, or clients may
      * re-resolve more often than gRPC does. Only a {@code dns:///} target proves that the rule applies.
      */
-    private static Rule weighed(Rule rule, ServiceDocument service, Inventory all) {
+    private static Rule withSeverity(Rule rule, ServiceDocument service, Inventory all) {
         if (!service.document().isFromFile()) {
             return rule;
         }
@@ -169,12 +169,12 @@ final class HeadlessBackends implements Check {
         }
     }
 
-    private static void lookAtRollout(Workload deployment, ServiceDocument service, Inventory all) {
+    private static void checkRollout(Workload deployment, ServiceDocument service, Inventory all) {
         Document document = deployment.document();
         int minReady = Nodes.integer(document.root(), 0, "spec", "minReadySeconds");
         if (minReady < RESOLUTION_INTERVAL && deployment.replicas() <= FEW) {
             document.report(
-                    weighed(MIN_READY, service, all),
+                    withSeverity(MIN_READY, service, all),
                     "spec.minReadySeconds",
                     "minReadySeconds is " + minReady + ", and the Deployment has "
                             + Counts.of(deployment.replicas(), "pod"),
@@ -186,7 +186,7 @@ final class HeadlessBackends implements Check {
                 || Nodes.integer(document.root(), 0, "spec", "strategy", "rollingUpdate", "maxUnavailable")
                         >= deployment.replicas()) {
             document.report(
-                    weighed(ALL_AT_ONCE, service, all),
+                    withSeverity(ALL_AT_ONCE, service, all),
                     "spec.strategy",
                     "a rollout may stop "
                             + (deployment.replicas() == 1
@@ -194,7 +194,7 @@ final class HeadlessBackends implements Check {
                                     : "all " + deployment.replicas() + " pods at once"),
                     "use RollingUpdate with maxUnavailable: 0");
         }
-        preStop(deployment, weighed(PRE_STOP, service, all));
+        preStop(deployment, withSeverity(PRE_STOP, service, all));
     }
 
     private static void preStop(Workload deployment, Rule rule) {

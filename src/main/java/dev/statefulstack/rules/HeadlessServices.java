@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -10,7 +10,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /** Checks for fields that have no effect, or an unexpected one, on a headless Service. */
-final class HeadlessServices implements Check {
+final class HeadlessServices implements ManifestCheck {
     private static final String SERVICE =
             "kubernetes/kubernetes pkg/api/service/warnings.go; kubernetes/api core/v1/types.go";
 

@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
 import dev.statefulstack.manifest.Inventory;
@@ -19,7 +19,7 @@ import java.util.Map;
  * Misspelt kinds, API groups and versions of Kubernetes' built-in types, which no other check would recognize. The group
  * of a custom resource has a dot, so it counts only if it is a near miss of the group that has the same kind.
  */
-final class Kinds implements Check {
+final class Kinds implements ManifestCheck {
     private static final String SOURCE = "kubernetes/kubernetes api/discovery";
 
     private static final Rule MISSPELT =

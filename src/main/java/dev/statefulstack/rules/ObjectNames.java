@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -12,7 +12,7 @@ import dev.statefulstack.plan.Names;
 import java.util.List;
 
 /** Checks object names, and the names that Kubernetes derives from them. */
-final class ObjectNames implements Check {
+final class ObjectNames implements ManifestCheck {
     private static final Rule ILLEGAL = Rule.error(
             "object-name-illegal",
             "the API server rejects the object",

@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.MemberAddress;
@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that peer addresses refer to pods that will exist. */
-final class PeerAddresses implements Check {
+final class PeerAddresses implements ManifestCheck {
     private static final Rule ORDINAL = Rule.error(
             "peer-ordinal-out-of-range",
             "no pod will ever have this name, so the other members wait for it forever",
@@ -265,7 +265,7 @@ final class PeerAddresses implements Check {
     /** The cluster domains in the addresses of each StatefulSet. */
     private static final class Domains {
         private final Map<Document, Map<String, Set<Integer>>> ordinals = new HashMap<>();
-        private final Set<Document> told = new HashSet<>();
+        private final Set<Document> reported = new HashSet<>();
 
         Domains(List<MemberAddress> members) {
             for (MemberAddress member : members) {
@@ -309,7 +309,7 @@ final class PeerAddresses implements Check {
         }
 
         boolean isFirst(MemberAddress member) {
-            return told.add(member.owner().document());
+            return reported.add(member.owner().document());
         }
     }
 

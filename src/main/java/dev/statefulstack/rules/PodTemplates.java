@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Checks that a pod template is consistent. Before Kubernetes 1.34, the API server does not validate it fully. */
-final class PodTemplates implements Check {
+final class PodTemplates implements ManifestCheck {
     private static final Rule SELECTOR = Rule.error(
             "sts-selector-template-mismatch",
             "the API server rejects a workload whose selector does not match its pod template",

@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Checks port numbers and names in Services and pods. */
-final class Ports implements Check {
+final class Ports implements ManifestCheck {
     private static final List<String> PROBES = List.of("startupProbe", "readinessProbe", "livenessProbe");
     private static final List<String> ACTIONS = List.of("tcpSocket", "httpGet");
 

@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -13,7 +13,7 @@ import dev.statefulstack.tree.ScalarNode;
 import java.util.List;
 
 /** Checks variable references in probe commands, where Kubernetes expands fewer variables than elsewhere. */
-final class ProbeCommands implements Check {
+final class ProbeCommands implements ManifestCheck {
     private static final Rule REFERENCE = Rule.error(
             "probe-command-ref",
             "in probes, Kubernetes expands only variables with a literal value: others become empty, so a pattern"

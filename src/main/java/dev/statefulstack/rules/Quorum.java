@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServerFacts;
@@ -16,7 +16,7 @@ import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the number of voters, for systems that declare where their voters are listed. */
-final class Quorum implements Check {
+final class Quorum implements ManifestCheck {
     private static final Rule DIFFER = Rule.error(
             "quorum-voters-differ-from-replicas",
             "a voter without a pod counts against the majority, and a pod that is not a voter does not join",

@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.MemberAddress;
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks probes, and the pod management that depends on them. */
-final class Readiness implements Check {
+final class Readiness implements ManifestCheck {
     private static final Rule ORDERED = Rule.error(
             "ordered-ready-mutual-readiness",
             "the first pod waits for members that are created only when it is ready, so none ever becomes ready",
@@ -198,7 +198,7 @@ final class Readiness implements Check {
         Quorum.Voters voters = Quorum.votersOf(set, all);
         boolean several = voters != null && voters.listed() > 1;
         for (MapNode container : set.containers()) {
-            String question = question(container, voters, all);
+            String question = clusterWideProbe(container, voters, all);
             if (question != null && (several || namesSeveral(set, all))) {
                 set.report(
                         ORDERED,
@@ -221,7 +221,7 @@ final class Readiness implements Check {
         return false;
     }
 
-    private static @Nullable String question(MapNode container, Quorum.@Nullable Voters voters, Inventory all) {
+    private static @Nullable String clusterWideProbe(MapNode container, Quorum.@Nullable Voters voters, Inventory all) {
         String path = Nodes.text(container, "readinessProbe", "httpGet", "path");
         for (ServerFacts system : all.facts()) {
             boolean isIts = system.runs(container) || (voters != null && voters.system() == system);
@@ -234,7 +234,7 @@ final class Readiness implements Check {
             probe.append(' ').append(Nodes.text(word));
         }
         for (ServerFacts system : all.facts()) {
-            for (String part : system.readiness().questions()) {
+            for (String part : system.readiness().probeSubstrings()) {
                 if (probe.indexOf(part) >= 0 && probe.indexOf("local=true") < 0) {
                     return part;
                 }

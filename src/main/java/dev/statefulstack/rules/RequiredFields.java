@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Checks required fields of workloads and Services that depend on other fields. {@link FieldTable} has the
  * unconditional ones.
  */
-final class RequiredFields implements Check {
+final class RequiredFields implements ManifestCheck {
     static final Rule MISSING = Rule.error(
             "required-field-missing",
             "the API server rejects the object",
@@ -32,7 +32,7 @@ final class RequiredFields implements Check {
     }
 
     /** Whether it is a complete object. A patch has only a kind, a name and the fields that it changes. */
-    static boolean isWhole(Document document) {
+    static boolean isComplete(Document document) {
         if (!document.isFromFile()) {
             return true;
         }
@@ -50,7 +50,7 @@ final class RequiredFields implements Check {
 
     private static void workload(Document document) {
         boolean older = !Nodes.text(document.root(), "apiVersion").equals("apps/v1");
-        if (older || !isWhole(document)) {
+        if (older || !isComplete(document)) {
             return;
         }
         if (isEmpty(Nodes.find(document.root(), "spec", "selector", "matchLabels"))

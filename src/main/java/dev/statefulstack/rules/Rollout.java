@@ -3,7 +3,7 @@ package dev.statefulstack.rules;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Amount;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -11,7 +11,7 @@ import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.tree.Node;
 
 /** Checks the update strategy of StatefulSets. */
-final class Rollout implements Check {
+final class Rollout implements ManifestCheck {
     private static final Rule HOLDS_ALL = Rule.warning(
             "update-partition-holds-all",
             "pods below the partition keep the old template, so changes never reach any pod",

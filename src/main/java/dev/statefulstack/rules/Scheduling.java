@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -10,7 +10,7 @@ import dev.statefulstack.tree.Node;
 import java.util.List;
 
 /** Checks how members are spread over Kubernetes nodes. */
-final class Scheduling implements Check {
+final class Scheduling implements ManifestCheck {
     private static final Rule MISSES_SELF = Rule.warning(
             "spread-selector-misses-self",
             "the constraint does not select its own pods, so it never applies",

@@ -1,14 +1,14 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 
 /** Checks for scripts with Windows line endings. Other files may have them: most servers accept both. */
-final class ScriptLines implements Check {
+final class ScriptLines implements ManifestCheck {
     private static final Rule WINDOWS = Rule.warning(
                     "script-windows-line-ends",
                     "Linux looks for an interpreter whose name ends in a carriage return, and a shell adds one to the last"

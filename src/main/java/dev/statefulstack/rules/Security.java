@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the Pod Security Standard "restricted": a warning if the namespace enforces it, otherwise an info. */
-final class Security implements Check {
+final class Security implements ManifestCheck {
     private static final Rule VIOLATION = Rule.info(
             "restricted-violation",
             "a namespace that enforces the Pod Security Standard 'restricted' accepts the workload and rejects its pods",

@@ -2,13 +2,13 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.PodIndex;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;
 
-final class SelectorOverlap implements Check {
+final class SelectorOverlap implements ManifestCheck {
     private static final Rule OVERLAP = Rule.error(
                     "sts-selector-overlap",
                     "Services, PodDisruptionBudgets and controllers of one workload would also select the pods of the other",

@@ -1,13 +1,13 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.PodIndex;
 import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.manifest.ServiceDocument;
-import dev.statefulstack.manifest.Told;
+import dev.statefulstack.manifest.PodConfiguration;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks for replicas with separate PVCs behind one Service, without any replication settings. */
-final class SeparateData implements Check {
+final class SeparateData implements ManifestCheck {
     private static final Rule SEPARATE = Rule.warning(
             "replicas-with-separate-data",
             "Kubernetes does not replicate data: each pod starts with its own empty volume, so clients see inconsistent data",
             "Kubernetes documentation: StatefulSets; bitnami/charts issue 8346, minio/minio issue 18293");
 
     /** Words that indicate replication or peer discovery in any system's settings. */
-    private static final Pattern TOLD = Pattern.compile(
+    private static final Pattern REPLICATION_WORDS = Pattern.compile(
             "replica|primary|master|slave|standby|cluster|join|peer|seed|members|servers|nodes|quorum|repmgr|patroni|wsrep|sentinel"
                     + "|gossip",
             Pattern.CASE_INSENSITIVE);
@@ -74,28 +74,28 @@ final class SeparateData implements Check {
     private static boolean mayJoin(Workload set, Inventory all) {
         boolean asksApi = !Nodes.text(set.pod("serviceAccountName")).isEmpty()
                 && !Nodes.text(set.pod("automountServiceAccountToken")).equals("false");
-        if (asksApi || !all.addresses().between(set).isEmpty() || hasUnseenFile(set, all) || isTold(set, all)) {
+        if (asksApi || !all.addresses().between(set).isEmpty() || mountsUnknownConfigMap(set, all) || hasReplicationSettings(set, all)) {
             return true;
         }
         // For a known database, file names and client addresses do not indicate peers.
-        return TOLD.matcher(texts(set, all)).find()
+        return REPLICATION_WORDS.matcher(texts(set, all)).find()
                 || (!keepsData(set, all) && !all.addressesIn(set).isEmpty());
     }
 
     /** Whether the pods have their system's own replication settings. */
-    private static boolean isTold(Workload set, Inventory all) {
+    private static boolean hasReplicationSettings(Workload set, Inventory all) {
         for (ServerFacts system : all.facts()) {
             Pattern joined = system.joined();
             if (joined != null
                     && set.containers().stream().anyMatch(system::runs)
-                    && Told.mayHold(joined, set, all.documents())) {
+                    && PodConfiguration.mayContain(joined, set, all.documents())) {
                 return true;
             }
         }
         return false;
     }
 
-    static boolean hasUnseenFile(Workload set, Inventory all) {
+    static boolean mountsUnknownConfigMap(Workload set, Inventory all) {
         for (MapNode volume : set.volumes()) {
             String file = Nodes.text(volume, "configMap", "name");
             if (!file.isEmpty() && all.configuration("ConfigMap", set.namespace(), file) == null) {

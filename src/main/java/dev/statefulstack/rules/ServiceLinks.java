@@ -1,7 +1,7 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServerFacts;
@@ -12,7 +12,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.Locale;
 
 /** Checks for service link variables that a server would read as settings. */
-final class ServiceLinks implements Check {
+final class ServiceLinks implements ManifestCheck {
     private static final Rule COLLISION = Rule.warning(
             "service-link-collision",
             "the image reads every variable with this prefix as a setting, including those that Kubernetes injects for"
@@ -49,7 +49,7 @@ final class ServiceLinks implements Check {
 
     /** Whether the container's own command removes such a variable before the server starts. */
     private static boolean unsets(MapNode container, String prefix) {
-        return Nodes.holds(container, "unset " + prefix);
+        return Nodes.contains(container, "unset " + prefix);
     }
 
     /** Checks only the Service's own pods: clients read single variables, not a whole prefix. */

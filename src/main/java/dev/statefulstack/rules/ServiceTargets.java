@@ -3,7 +3,7 @@ package dev.statefulstack.rules;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Checks that Service ports target container ports. */
-final class ServiceTargets implements Check {
+final class ServiceTargets implements ManifestCheck {
     private static final Rule UNRESOLVED = Rule.warning(
             "service-target-port-unresolved",
             "the port is silently omitted from the endpoints, so connections to it fail",
@@ -74,7 +74,7 @@ final class ServiceTargets implements Check {
                 if (Names.isPortName(text) && !names.contains(text + "/" + protocol(port))) {
                     service.document()
                             .report(
-                                    isOfSwitchedOffFeature(text, service, names)
+                                    isOfDisabledFeature(text, service, names)
                                             ? UNRESOLVED.as(Severity.INFO)
                                             : UNRESOLVED,
                                     target,
@@ -103,7 +103,7 @@ final class ServiceTargets implements Check {
      * Whether the port probably belongs to a disabled feature of a chart: other ports of the Service resolve, and no
      * container port has a similar name.
      */
-    private static boolean isOfSwitchedOffFeature(String target, ServiceDocument service, Set<String> names) {
+    private static boolean isOfDisabledFeature(String target, ServiceDocument service, Set<String> names) {
         boolean others = false;
         for (MapNode port : service.ports()) {
             String other = Nodes.text(port, "targetPort");

@@ -3,7 +3,7 @@ package dev.statefulstack.rules;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks that a StatefulSet's pods get DNS names from its governing Service. */
-final class ServiceWiring implements Check {
+final class ServiceWiring implements ManifestCheck {
     private static final Rule MISSING = Rule.error(
             "sts-service-missing",
             "the pods start anyway, but their DNS names never resolve",
@@ -64,7 +64,7 @@ final class ServiceWiring implements Check {
                         && !version.isAtLeast(OPTIONAL)
                         && Nodes.find(set.document().root(), "spec", "serviceName") == null;
                 set.report(
-                        EMPTY.as(isRequired ? Severity.ERROR : weight(set, all)),
+                        EMPTY.as(isRequired ? Severity.ERROR : severity(set, all)),
                         "spec.serviceName",
                         isRequired
                                 ? "the StatefulSet has no serviceName, and the schema of Kubernetes " + version
@@ -100,7 +100,7 @@ final class ServiceWiring implements Check {
             return;
         }
         Document document = service.document();
-        if (service.isAlias()) {
+        if (service.isExternalName()) {
             document.report(ALIAS, "spec.type", service.name() + " is an ExternalName", "set clusterIP: None instead");
             return;
         }
@@ -110,7 +110,7 @@ final class ServiceWiring implements Check {
         Map<String, String> selector = service.selector();
         if (selector.isEmpty()) {
             document.report(
-                    NO_SELECTOR.as(weight(set, all)),
+                    NO_SELECTOR.as(severity(set, all)),
                     "spec.selector",
                     service.name() + " has no selector",
                     "use the labels of the StatefulSet's selector");
@@ -135,14 +135,14 @@ final class ServiceWiring implements Check {
         String meant = Nearest.to(set.serviceName(), own);
         boolean elsewhere = set.document().isFromFile() && meant.isEmpty();
         set.report(
-                MISSING.as(elsewhere ? weight(set, all) : Severity.ERROR),
+                MISSING.as(elsewhere ? severity(set, all) : Severity.ERROR),
                 "spec.serviceName",
                 "there is no Service '" + set.serviceName() + "'",
                 meant.isEmpty() ? "add it, or use the name of an existing Service" : "did you mean " + meant + "?");
     }
 
     /** An error if members connect to each other by DNS name. A single pod rarely needs its DNS name. */
-    private static Severity weight(Workload set, Inventory all) {
+    private static Severity severity(Workload set, Inventory all) {
         if (!all.addresses().between(set).isEmpty()) {
             return Severity.ERROR;
         }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /** Size limits of objects. Stacks also report them, at the user's line. */
 public final class SizeRules {
     /** Bytes of all values of a ConfigMap or a Secret. Source: {@link #CONFIG_MAP}. */
-    public static final int MOST = 1 << 20;
+    public static final int MAX_BYTES = 1 << 20;
 
     public static final Rule CONFIG_MAP = Rule.fatal(
             "config-map-too-large",

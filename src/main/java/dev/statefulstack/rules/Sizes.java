@@ -2,7 +2,7 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -10,7 +10,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /** Checks for objects that are too large for the API server, or for client-side apply. */
-public final class Sizes implements Check {
+public final class Sizes implements ManifestCheck {
     private static final Rule LARGE = Rule.warning(
             "config-too-large",
             "client-side apply stores the whole object in an annotation, which has at most 262144 bytes; the API"
@@ -37,11 +37,11 @@ public final class Sizes implements Check {
     }
 
     private static void check(Document document, long bytes) {
-        if (bytes > SizeRules.MOST) {
+        if (bytes > SizeRules.MAX_BYTES) {
             document.report(
                     LARGE.as(Severity.ERROR),
                     "data",
-                    "the values have " + bytes + " bytes, and the limit is " + SizeRules.MOST,
+                    "the values have " + bytes + " bytes, and the limit is " + SizeRules.MAX_BYTES,
                     "split it, or put large files into the image");
         } else if (bytes > ANNOTATIONS) {
             document.report(

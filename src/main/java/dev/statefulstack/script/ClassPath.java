@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The class path that user code is compiled against: this library and its dependencies. */
 public final class ClassPath {
     /** Folders with more files are not fingerprinted. */
-    private static final int MOST_FILES = 10_000;
+    private static final int MAX_FILES = 10_000;
 
     private ClassPath() {}
 
@@ -125,7 +125,7 @@ public final class ClassPath {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                if (++visited > MOST_FILES) {
+                if (++visited > MAX_FILES) {
                     throw new IOException("too many files in " + entry);
                 }
                 // Other files do not affect the compiler, and may change while a script runs.

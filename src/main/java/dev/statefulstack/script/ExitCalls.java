@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Looks at the constant pool, which names every method that the class calls or refers to (JVMS 4.4).
  */
 final class ExitCalls {
-    private static final Map<String, Set<String>> ENDING = Map.of(
+    private static final Map<String, Set<String>> EXIT_METHODS = Map.of(
             "java/lang/System", Set.of("exit"),
             "java/lang/Runtime", Set.of("exit", "halt"));
 
@@ -55,7 +55,7 @@ final class ExitCalls {
             if (start > 0 && bytes.get(start - 1) == METHOD) {
                 String type = text(index(starts[index(start)]));
                 String method = text(index(starts[index(start + 2)]));
-                if (ENDING.getOrDefault(type, Set.of()).contains(method)) {
+                if (EXIT_METHODS.getOrDefault(type, Set.of()).contains(method)) {
                     return type.substring(type.lastIndexOf('/') + 1) + "." + method;
                 }
             }

@@ -23,11 +23,11 @@ import java.util.Map;
  * <p>The size is bounded, and the oldest files are evicted. Writes are atomic, so several processes may use it at once.
  */
 final class PrivateFolder {
-    private static final int MOST_BYTES_OF_FILE = 4 << 20;
+    private static final int MAX_FILE_BYTES = 4 << 20;
 
-    private static final long MOST_BYTES = 32L << 20;
+    private static final long MAX_BYTES = 32L << 20;
 
-    private static final int MOST_FILES = 256;
+    private static final int MAX_FILES = 256;
 
     private static final long ROOT = 0;
 
@@ -49,12 +49,12 @@ final class PrivateFolder {
      */
     byte[] read(String name) throws IOException {
         Path file = folder.resolve(name);
-        refuseStrangers();
+        requirePrivate();
         if (!isOurs(file) || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(file + " is not private to this user");
         }
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-            return in.readNBytes(MOST_BYTES_OF_FILE);
+            return in.readNBytes(MAX_FILE_BYTES);
         }
     }
 
@@ -64,11 +64,11 @@ final class PrivateFolder {
      * @throws IOException if writing fails, or another user can write to the folder
      */
     void write(String name, byte[] bytes) throws IOException {
-        if (bytes.length >= MOST_BYTES_OF_FILE) {
+        if (bytes.length >= MAX_FILE_BYTES) {
             return;
         }
         create();
-        refuseStrangers();
+        requirePrivate();
         // With 0600, as all temporary files.
         Path temporary = Files.createTempFile(folder, name + "-", ".tmp");
         try {
@@ -77,11 +77,11 @@ final class PrivateFolder {
         } finally {
             Files.deleteIfExists(temporary);
         }
-        makeRoom();
+        evict();
     }
 
     void delete(String name) throws IOException {
-        refuseStrangers();
+        requirePrivate();
         Files.deleteIfExists(folder.resolve(name));
     }
 
@@ -101,7 +101,7 @@ final class PrivateFolder {
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
-    private void refuseStrangers() throws IOException {
+    private void requirePrivate() throws IOException {
         if (!folder.getFileSystem().supportedFileAttributeViews().contains("unix")) {
             throw new IOException("this file system has no Unix permissions");
         }
@@ -143,7 +143,7 @@ final class PrivateFolder {
         }
     }
 
-    private void makeRoom() throws IOException {
+    private void evict() throws IOException {
         record Kept(Path file, BasicFileAttributes attributes) {}
         List<Kept> files = new ArrayList<>();
         long bytes = 0;
@@ -164,7 +164,7 @@ final class PrivateFolder {
         files.sort(Comparator.comparing(kept -> kept.attributes.lastModifiedTime()));
         int left = files.size();
         for (Kept oldest : files) {
-            if (left <= MOST_FILES && bytes <= MOST_BYTES) {
+            if (left <= MAX_FILES && bytes <= MAX_BYTES) {
                 return;
             }
             Files.deleteIfExists(oldest.file);

@@ -89,7 +89,7 @@ final class Problems {
                 text.append('\n').append(detail);
             }
         }
-        return text.append(Meant.by(String.join("\n", message))).toString();
+        return text.append(Suggestions.by(String.join("\n", message))).toString();
     }
 
     Problem thrown(JShellException exception, int start) {
@@ -98,10 +98,10 @@ final class Problems {
         }
         EvalException thrown = (EvalException) exception;
         if (thrown.getExceptionClassName().equals(InvalidStackException.class.getName())) {
-            return Problem.wrong(place(thrown, start) + ": " + thrown.getMessage() + statement(thrown, start));
+            return Problem.wrong(location(thrown, start) + ": " + thrown.getMessage() + statement(thrown, start));
         }
         StringBuilder text =
-                new StringBuilder(place(thrown, start)).append(": ").append(describe(thrown));
+                new StringBuilder(location(thrown, start)).append(": ").append(describe(thrown));
         for (Throwable cause = thrown.getCause(); cause != null; cause = cause.getCause()) {
             text.append("\n  caused by ").append(describe(cause));
         }
@@ -150,7 +150,7 @@ final class Problems {
     }
 
     /** The script's line nearest to where it was thrown. */
-    private String place(JShellException thrown, int start) {
+    private String location(JShellException thrown, int start) {
         for (StackTraceElement frame : thrown.getStackTrace()) {
             // jshell names the file of a snippet's frame by the snippet's id: #12.
             String file = String.valueOf(frame.getFileName());
@@ -165,6 +165,6 @@ final class Problems {
     /** The statement's first line, unless the message already names it. */
     private String statement(JShellException thrown, int start) {
         String line = script.line(start);
-        return place(thrown, start).equals(line) ? "" : "\n  in the statement at " + line;
+        return location(thrown, start).equals(line) ? "" : "\n  in the statement at " + line;
     }
 }

@@ -49,7 +49,7 @@ final class Replay implements Evaluation {
     /** Builds the same error message as an uncached run. No statement runs a second time. */
     private Problem explain(int callsBefore, Throwable failure) {
         try (Session session =
-                new Session(script, warning -> {}, new ToldExecution(callsBefore, failure), new Recording())) {
+                new Session(script, warning -> {}, new FailureReplay(callsBefore, failure), new Recording())) {
             session.run();
         } catch (Problem e) {
             return e;

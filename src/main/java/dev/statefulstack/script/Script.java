@@ -56,7 +56,7 @@ record Script(String file, String text) {
         }
         FileText read = FileText.of(bytes);
         if (!read.fault().isEmpty()) {
-            throw Problem.unreadable(read.refusal(file));
+            throw Problem.unreadable(read.errorMessage(file));
         }
         return of(file, read.text());
     }

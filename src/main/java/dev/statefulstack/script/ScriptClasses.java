@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * to jshell would load a second copy of the library, whose {@code emit} has no receiver.
  */
 final class ScriptClasses extends ClassLoader {
-    private final Map<String, byte[]> made = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> bytecode = new ConcurrentHashMap<>();
 
     ScriptClasses() {
         super("script", ScriptClasses.class.getClassLoader());
@@ -20,7 +20,7 @@ final class ScriptClasses extends ClassLoader {
 
     /** Adds a class, which is defined on first use. */
     void add(String name, byte[] bytes) {
-        made.put(name, bytes);
+        bytecode.put(name, bytes);
     }
 
     /**
@@ -42,7 +42,7 @@ final class ScriptClasses extends ClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            return made.containsKey(name) && findLoadedClass(name) == null
+            return bytecode.containsKey(name) && findLoadedClass(name) == null
                     ? findClass(name)
                     : super.loadClass(name, resolve);
         }
@@ -50,7 +50,7 @@ final class ScriptClasses extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        byte[] bytes = made.get(name);
+        byte[] bytes = bytecode.get(name);
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }

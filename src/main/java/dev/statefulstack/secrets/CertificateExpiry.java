@@ -5,7 +5,7 @@ import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.Program;
 import dev.statefulstack.change.SecretNeed;
 import dev.statefulstack.change.SecretNeeds;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.redact.Redactor;
@@ -41,7 +41,7 @@ public record CertificateExpiry(String secret, String what, boolean hasExpired, 
      * @param unseen gets a line for each Secret that kubectl may not read
      */
     public static List<CertificateExpiry> in(
-            List<Document> objects, List<SystemRules> systems, Cluster cluster, List<String> unseen) {
+            List<Document> objects, List<SystemComparison> systems, Cluster cluster, List<String> unseen) {
         List<Document> sets = objects.stream()
                 .filter(object -> object.kind().equals("StatefulSet"))
                 .toList();

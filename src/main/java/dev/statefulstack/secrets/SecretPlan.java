@@ -3,7 +3,7 @@ package dev.statefulstack.secrets;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.SecretNeed;
 import dev.statefulstack.change.SecretNeeds;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.secrets.Generation.Write;
@@ -48,7 +48,7 @@ public final class SecretPlan {
     }
 
     /** Reads the cluster, and changes nothing. Manifests that need no Secret cause no call of kubectl. */
-    public static SecretPlan of(List<Document> documents, List<SystemRules> systems, Cluster cluster) {
+    public static SecretPlan of(List<Document> documents, List<SystemComparison> systems, Cluster cluster) {
         return of(documents, systems, cluster, List.of());
     }
 
@@ -58,13 +58,13 @@ public final class SecretPlan {
      * @param ignoredData Secrets that are never refused, by name or as {@code namespace/name}
      */
     public static SecretPlan of(
-            List<Document> documents, List<SystemRules> systems, Cluster cluster, Collection<String> ignoredData) {
+            List<Document> documents, List<SystemComparison> systems, Cluster cluster, Collection<String> ignoredData) {
         return new SecretPlan(
                 SecretNeeds.in(documents, systems), new KubectlStore(cluster), ignoredData, Instant.now());
     }
 
     /** The plan for a cluster that does not exist yet. It can only be printed. */
-    public static SecretPlan offline(List<Document> documents, List<SystemRules> systems) {
+    public static SecretPlan offline(List<Document> documents, List<SystemComparison> systems) {
         return new SecretPlan(SecretNeeds.in(documents, systems), SecretStore.OFFLINE, List.of(), Instant.now());
     }
 

@@ -28,7 +28,7 @@ final class Allow {
     private Allow() {}
 
     static boolean isUsed(Settings settings) {
-        return !settings.options().all(Common.ALLOW).isEmpty();
+        return !settings.options().all(CommonOptions.ALLOW).isEmpty();
     }
 
     /** Validates the {@code .allow} calls. */
@@ -37,7 +37,7 @@ final class Allow {
         for (Rule rule : known) {
             byId.put(rule.id(), rule);
         }
-        for (Setting<KeyValue> allow : settings.options().given(Common.ALLOW)) {
+        for (Setting<KeyValue> allow : settings.options().given(CommonOptions.ALLOW)) {
             KeyValue entry = allow.get();
             Rule rule = byId.get(entry.key());
             if (rule == null && Rule.RETIRED.contains(entry.key())) {
@@ -69,7 +69,7 @@ final class Allow {
 
     /** Returns the findings that are not silenced. */
     static List<Finding> filter(Settings settings, List<Finding> findings) {
-        List<KeyValue> allowed = settings.options().values(Common.ALLOW);
+        List<KeyValue> allowed = settings.options().values(CommonOptions.ALLOW);
         if (allowed.isEmpty()) {
             return findings;
         }

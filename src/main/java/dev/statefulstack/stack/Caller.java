@@ -32,7 +32,7 @@ record Caller(String title, String origin, String namespace, List<Map<String, St
         }
         Map<ServiceName, List<Caller>> callers = new HashMap<>();
         for (Document document : documents) {
-            NamedServices named = new NamedServices(List.of(document.root()));
+            ServiceReferences named = new ServiceReferences(List.of(document.root()));
             Set<ServiceName> services = new LinkedHashSet<>(named.full());
             services.addAll(named.maybe());
             for (Document user : readers.getOrDefault(document.kind() + " " + document.name(), List.of(document))) {
@@ -41,7 +41,7 @@ record Caller(String title, String origin, String namespace, List<Map<String, St
                             callers,
                             service,
                             new Caller(
-                                    OwnObject.title(user),
+                                    CustomObject.title(user),
                                     user.origin(),
                                     user.namespace(),
                                     podsOf(List.of(user)),

@@ -27,13 +27,13 @@ public abstract class ChecksBase {
     /** Adds a finding about the user's call, or about the stack if the setting is null. */
     protected final void add(Rule rule, @Nullable Setting<?> about, String what, String fix) {
         report.add(
-                about != null && about.isShared() && isWrongForAll()
+                about != null && about.isShared() && isStackIndependent()
                         ? about.finding(rule, "environment", what, fix)
                         : settings.finding(rule, about, what, fix));
     }
 
     /** Returns whether the findings are independent of the stack, so that an environment's option is reported only once. */
-    boolean isWrongForAll() {
+    boolean isStackIndependent() {
         return false;
     }
 
@@ -45,7 +45,7 @@ public abstract class ChecksBase {
     }
 
     /** Reports a call that has no effect, if the user made it. */
-    protected final void unread(@Nullable Setting<?> said, String why, String fix) {
+    protected final void reportNoEffect(@Nullable Setting<?> said, String why, String fix) {
         if (said != null) {
             add(NO_EFFECT, said, said + " has no effect: " + why, fix);
         }
@@ -105,7 +105,7 @@ public abstract class ChecksBase {
     protected final void image(Setting<?> setting, String name) {
         if (ImageReference.parse(name) == null) {
             add(
-                    OptionChecks.IMAGE,
+                    OptionValidator.IMAGE,
                     setting,
                     "'" + name + "' is not a valid image name",
                     "use the format registry/path/name:tag");
@@ -117,7 +117,7 @@ public abstract class ChecksBase {
         KubernetesVersion version = settings.kubernetesVersion();
         if (version != null && !version.isAtLeast(KubernetesVersion.POD_INDEX_LABEL)) {
             add(
-                    OptionChecks.ORDINAL_LABEL,
+                    OptionValidator.ORDINAL_LABEL,
                     setting,
                     "Kubernetes " + version + " does not label pods with their ordinal",
                     "call .kubernetesVersion(\"" + KubernetesVersion.POD_INDEX_LABEL

@@ -38,11 +38,11 @@ public final class ConfigReaders {
         return withCopies(stacks, List.of());
     }
 
-    static List<AnyStack> withCopies(Collection<? extends AnyStack> stacks, List<OwnObject> objects) {
+    static List<AnyStack> withCopies(Collection<? extends AnyStack> stacks, List<CustomObject> objects) {
         ConfigReaders readers = new ConfigReaders();
         for (AnyStack stack : stacks) {
             if (stack instanceof StackBase<?> ours) {
-                for (Env env : ours.options().values(Common.ENV)) {
+                for (Env env : ours.options().values(CommonOptions.ENV)) {
                     if (env.source() instanceof Env.ConfigKey key
                             && !owner(key.configMap()).equals(stack.name())) {
                         readers.add(stack.namespace(), key.configMap());
@@ -50,7 +50,7 @@ public final class ConfigReaders {
                 }
             }
         }
-        for (OwnObject object : objects) {
+        for (CustomObject object : objects) {
             if (object.root() != null) {
                 readers.add(object.root());
             }
@@ -103,7 +103,7 @@ public final class ConfigReaders {
         Options shared = Options.shared();
         for (String namespace : List.of(stack.namespace(), "")) {
             for (String name : read.getOrDefault(namespace + "/" + stack.name(), Collections.emptySet())) {
-                shared = shared.add(Common.READ_BY_OTHERS, name, shared.made(), name);
+                shared = shared.add(CommonOptions.READ_BY_OTHERS, name, shared.creationSite(), name);
             }
         }
         return shared.isEmpty() ? stack : stack.within(shared);

@@ -34,7 +34,7 @@ final class ContentNames {
 
     /** Renames the ConfigMaps among the edited resources, and adds the copies that others read. */
     ContentNames(Settings settings, Plan plan, List<HasMetadata> resources, Edits edits, Report report) {
-        for (ConfigData config : plan.parts().configs()) {
+        for (ConfigData config : plan.parts().configMaps()) {
             // Skip a ConfigMap that an edit renamed: the user controls its name.
             int index = config.changesInPlace() ? -1 : indexOf(config.name(), resources);
             if (index >= 0) {
@@ -47,7 +47,7 @@ final class ContentNames {
                 rename(map, checksum(isAllRolling ? map : edits.replay(ResourceFactory.configMap(plan, rolling))));
             }
         }
-        for (Setting<String> kept : settings.options().given(Common.KEEP_CONFIG_MAP)) {
+        for (Setting<String> kept : settings.options().given(CommonOptions.KEEP_CONFIG_MAP)) {
             if (!names.containsKey(kept.get())) {
                 report.add(settings.finding(
                         UNKNOWN,
@@ -70,8 +70,8 @@ final class ContentNames {
     }
 
     private static boolean isKept(String name, Options options) {
-        return options.values(Common.KEEP_CONFIG_MAP).contains(name)
-                || options.values(Common.READ_BY_OTHERS).contains(name);
+        return options.values(CommonOptions.KEEP_CONFIG_MAP).contains(name)
+                || options.values(CommonOptions.READ_BY_OTHERS).contains(name);
     }
 
     private static String checksum(ConfigMap map) {

@@ -25,15 +25,15 @@ public final class DevelopmentShape {
 
     /** Returns the stack unchanged, unless its environment is for development. */
     static StackBase<?> applyTo(StackBase<?> stack) {
-        Setting<Boolean> call = stack.options().setting(Common.DEVELOPMENT);
+        Setting<Boolean> call = stack.options().setting(CommonOptions.DEVELOPMENT);
         if (call == null) {
             return stack;
         }
-        DevelopmentShape shared = new DevelopmentShape(stack.options().orElse(Common.FULL_SIZE, stack), call.origin())
-                .set(Common.REPLICAS, 1)
-                .set(Common.CPU, new Common.Cpu(CPU, null))
+        DevelopmentShape shared = new DevelopmentShape(stack.options().orElse(CommonOptions.FULL_SIZE, stack), call.origin())
+                .set(CommonOptions.REPLICAS, 1)
+                .set(CommonOptions.CPU, new CommonOptions.Cpu(CPU, null))
                 // The nodes of a local Kubernetes cluster have no zone label.
-                .reset(Common.ZONES);
+                .reset(CommonOptions.ZONES);
         return stack.copy(stack.development(shared).options);
     }
 
@@ -44,11 +44,11 @@ public final class DevelopmentShape {
 
     /** Sets the member's memory, and a small volume of the stack's StorageClass. */
     public DevelopmentShape size(String memory) {
-        Common.Disk disk = options.find(Common.STORAGE);
+        CommonOptions.Disk disk = options.find(CommonOptions.STORAGE);
         // A default, because some systems warn about a call of .storage that has no effect.
-        Options small = options.without(Common.STORAGE)
-                .orElse(Common.STORAGE, new Common.Disk(STORAGE, disk == null ? null : disk.storageClass()));
-        return with(small).set(Common.MEMORY, memory);
+        Options small = options.without(CommonOptions.STORAGE)
+                .orElse(CommonOptions.STORAGE, new CommonOptions.Disk(STORAGE, disk == null ? null : disk.storageClass()));
+        return with(small).set(CommonOptions.MEMORY, memory);
     }
 
     /** Replaces all values of the option. */
@@ -78,12 +78,12 @@ public final class DevelopmentShape {
 
     /** Sets an environment variable, or replaces the stack's value. */
     public DevelopmentShape env(String name, String value) {
-        return with(options.without(Common.ENV, name).add(Common.ENV, Env.of(name, value), origin, name, value));
+        return with(options.without(CommonOptions.ENV, name).add(CommonOptions.ENV, Env.of(name, value), origin, name, value));
     }
 
     /** Silences a rule that this shape violates on purpose, also for {@code lint}. */
     public DevelopmentShape allow(String ruleId) {
-        return with(options.put(Common.ALLOW, new KeyValue(ruleId, REASON), origin, ruleId, REASON));
+        return with(options.put(CommonOptions.ALLOW, new KeyValue(ruleId, REASON), origin, ruleId, REASON));
     }
 
     private DevelopmentShape with(Options changed) {

@@ -53,7 +53,7 @@ final class Edits {
     }
 
     void apply(List<HasMetadata> resources) {
-        for (Setting<Common.Edit<?>> setting : settings.options().given(Common.EDIT)) {
+        for (Setting<CommonOptions.Edit<?>> setting : settings.options().given(CommonOptions.EDIT)) {
             apply(setting.get(), setting, resources);
         }
     }
@@ -68,7 +68,7 @@ final class Edits {
     /** Returns the source location for findings in an object: its last edit, or else the creation of the stack. */
     CallSite lineOf(HasMetadata resource) {
         CallSite line = lines.get(resource);
-        return line == null ? settings.options().made() : line;
+        return line == null ? settings.options().creationSite() : line;
     }
 
     /** Returns the object as a tree, or null if it cannot be serialized. */
@@ -89,7 +89,7 @@ final class Edits {
     }
 
     private <T extends HasMetadata> void apply(
-            Common.Edit<T> edit, Setting<Common.Edit<?>> setting, List<HasMetadata> resources) {
+            CommonOptions.Edit<T> edit, Setting<CommonOptions.Edit<?>> setting, List<HasMetadata> resources) {
         boolean found = false;
         for (HasMetadata resource : resources) {
             if (edit.type().isInstance(resource) && isCalled(resource, edit.name())) {
@@ -115,7 +115,7 @@ final class Edits {
     }
 
     private <T> void change(
-            HasMetadata resource, T typed, Consumer<? super T> change, Setting<Common.Edit<?>> setting) {
+            HasMetadata resource, T typed, Consumer<? super T> change, Setting<CommonOptions.Edit<?>> setting) {
         MapNode before = walk(resource);
         try {
             change.accept(typed);
@@ -137,7 +137,7 @@ final class Edits {
         }
     }
 
-    private void compare(HasMetadata resource, MapNode before, MapNode after, Setting<Common.Edit<?>> setting) {
+    private void compare(HasMetadata resource, MapNode before, MapNode after, Setting<CommonOptions.Edit<?>> setting) {
         try {
             YamlWriter.write(after, new StringBuilder());
         } catch (IllegalArgumentException e) {

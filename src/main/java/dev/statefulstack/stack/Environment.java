@@ -37,13 +37,13 @@ public final class Environment {
     /** The options that apply to all stacks. */
     private final Options shared;
 
-    private final List<OwnObject> own;
+    private final List<CustomObject> customObjects;
 
-    private Environment(String name, Collection<? extends AnyStack> stacks, Options shared, List<OwnObject> own) {
+    private Environment(String name, Collection<? extends AnyStack> stacks, Options shared, List<CustomObject> own) {
         this.name = name;
         this.stacks = List.copyOf(stacks);
         this.shared = shared;
-        this.own = List.copyOf(own);
+        this.customObjects = List.copyOf(own);
     }
 
     /** Creates a named environment. See {@link #of(String, Collection)}. */
@@ -101,7 +101,7 @@ public final class Environment {
      * @param mirror a registry host with an optional path, such as {@code harbor.example.com/hub}
      */
     public Environment registry(String mirror) {
-        return with(shared.set(Common.REGISTRY, mirror, CallSite.ofUser(), mirror));
+        return with(shared.set(CommonOptions.REGISTRY, mirror, CallSite.ofUser(), mirror));
     }
 
     /**
@@ -112,70 +112,70 @@ public final class Environment {
      * @param mirror a registry host with an optional path
      */
     public Environment registry(String host, String mirror) {
-        return put(Common.SINGLE_REGISTRY, StackBase.entry(host, mirror), host, mirror);
+        return put(CommonOptions.SINGLE_REGISTRY, StackBase.entry(host, mirror), host, mirror);
     }
 
     /** Adds an image pull Secret to all pods. The Secret must exist in the namespace of each stack. */
     public Environment pullSecret(String secret) {
-        return put(Common.PULL_SECRET, secret, secret);
+        return put(CommonOptions.PULL_SECRET, secret, secret);
     }
 
     /** Adds a label to all objects and pods of the stacks, including Job pods. Changing it restarts the pods. */
     public Environment label(String key, String value) {
-        return put(Common.LABEL, StackBase.entry(key, value), key, value);
+        return put(CommonOptions.LABEL, StackBase.entry(key, value), key, value);
     }
 
     /** Adds an annotation to all objects of the stacks, but not to their pods. */
     public Environment annotation(String key, String value) {
-        return put(Common.ANNOTATION, StackBase.entry(key, value), key, value);
+        return put(CommonOptions.ANNOTATION, StackBase.entry(key, value), key, value);
     }
 
     /** Adds an annotation to all pods, including Job pods. Changing it restarts the pods. */
     public Environment podAnnotation(String key, String value) {
-        return put(Common.POD_ANNOTATION, StackBase.entry(key, value), key, value);
+        return put(CommonOptions.POD_ANNOTATION, StackBase.entry(key, value), key, value);
     }
 
     /** Schedules all pods only on Kubernetes nodes with this label. Call it once for each label. */
     public Environment nodeSelector(String key, String value) {
-        return put(Common.NODE_SELECTOR, StackBase.entry(key, value), key, value);
+        return put(CommonOptions.NODE_SELECTOR, StackBase.entry(key, value), key, value);
     }
 
     /** Adds a toleration to all pods for the taint with this key and any value. */
     public Environment toleration(String key, Toleration.Effect effect) {
         Toleration toleration = key == null || effect == null ? null : new Toleration(key, null, effect);
-        return with(shared.add(Common.TOLERATION, toleration, CallSite.ofUser(), key, effect));
+        return with(shared.add(CommonOptions.TOLERATION, toleration, CallSite.ofUser(), key, effect));
     }
 
     /** Adds a toleration to all pods for the taint with this key and value. */
     public Environment toleration(String key, String value, Toleration.Effect effect) {
         Toleration toleration =
                 key == null || value == null || effect == null ? null : new Toleration(key, value, effect);
-        return with(shared.add(Common.TOLERATION, toleration, CallSite.ofUser(), key, value, effect));
+        return with(shared.add(CommonOptions.TOLERATION, toleration, CallSite.ofUser(), key, value, effect));
     }
 
     /** Sets the PriorityClass of all pods. */
     public Environment priorityClass(String name) {
-        return with(shared.set(Common.PRIORITY_CLASS, name, CallSite.ofUser(), name));
+        return with(shared.set(CommonOptions.PRIORITY_CLASS, name, CallSite.ofUser(), name));
     }
 
     /** Sets the StorageClass of all PersistentVolumeClaims (PVCs). Default: the Kubernetes cluster's default StorageClass. */
     public Environment storageClass(String name) {
-        return with(shared.set(Common.STORAGE_CLASS, name, CallSite.ofUser(), name));
+        return with(shared.set(CommonOptions.STORAGE_CLASS, name, CallSite.ofUser(), name));
     }
 
     /** Sets the oldest Kubernetes version that the manifests must support, such as {@code 1.30}. */
     public Environment kubernetesVersion(String version) {
-        return with(shared.set(Common.KUBERNETES_VERSION, version, CallSite.ofUser(), version));
+        return with(shared.set(CommonOptions.KUBERNETES_VERSION, version, CallSite.ofUser(), version));
     }
 
     /** Omits user and group IDs from all pods. OpenShift assigns each namespace a range of IDs, and rejects pods that use others. */
     public Environment openShift() {
-        return with(shared.set(Common.OPEN_SHIFT, true, CallSite.ofUser()));
+        return with(shared.set(CommonOptions.OPEN_SHIFT, true, CallSite.ofUser()));
     }
 
     /** Adds Prometheus metrics, alerts and a Grafana dashboard to every stack. */
     public Environment monitoring(Prometheus prometheus) {
-        return with(shared.set(Common.MONITORING, Common.monitoring(prometheus), CallSite.ofUser(), prometheus));
+        return with(shared.set(CommonOptions.MONITORING, CommonOptions.monitoring(prometheus), CallSite.ofUser(), prometheus));
     }
 
     /**
@@ -184,7 +184,7 @@ public final class Environment {
      * {@code .certificateFrom} provide, and those of a Helm release that a stack takes over, are left alone.
      */
     public Environment externalSecrets() {
-        return with(shared.set(Common.EXTERNAL_SECRETS, true, CallSite.ofUser()));
+        return with(shared.set(CommonOptions.EXTERNAL_SECRETS, true, CallSite.ofUser()));
     }
 
     /**
@@ -192,24 +192,24 @@ public final class Environment {
      * overrides stack settings. Never add it to an environment that has data.
      */
     public Environment development() {
-        return with(shared.set(Common.DEVELOPMENT, true, CallSite.ofUser()));
+        return with(shared.set(CommonOptions.DEVELOPMENT, true, CallSite.ofUser()));
     }
 
     private <T> Environment put(Option<T> option, @Nullable T value, @Nullable Object... arguments) {
         return with(shared.put(option, value, CallSite.ofUser(), arguments));
     }
 
-    private List<OwnObject> withGeneratedSecrets(List<AnyStack> made) {
-        Setting<Boolean> generates = shared.setting(Common.EXTERNAL_SECRETS);
-        List<OwnObject> all = new ArrayList<>(own);
+    private List<CustomObject> withGeneratedSecrets(List<AnyStack> made) {
+        Setting<Boolean> generates = shared.setting(CommonOptions.EXTERNAL_SECRETS);
+        List<CustomObject> all = new ArrayList<>(customObjects);
         if (generates != null) {
-            all.addAll(GeneratedSecrets.of(made, own, generates.origin()));
+            all.addAll(GeneratedSecrets.of(made, customObjects, generates.origin()));
         }
         return all;
     }
 
     private Environment with(Options changed) {
-        return new Environment(name, stacks, changed, own);
+        return new Environment(name, stacks, changed, customObjects);
     }
 
     // ---- custom objects
@@ -222,9 +222,9 @@ public final class Environment {
      */
     public Environment with(HasMetadata... objects) {
         CallSite line = CallSite.ofUser();
-        List<OwnObject> more = new ArrayList<>(own);
+        List<CustomObject> more = new ArrayList<>(customObjects);
         for (HasMetadata object : objects) {
-            more.add(OwnObject.of(
+            more.add(CustomObject.of(
                     Objects.requireNonNull(
                             object, () -> "an object of the environment '" + name + "' is null"),
                     line));
@@ -238,8 +238,8 @@ public final class Environment {
      * <p>The items of a {@code List} are written as separate objects. An invalid document is reported as an error finding.
      */
     public Environment with(String yaml) {
-        List<OwnObject> more = new ArrayList<>(own);
-        more.addAll(OwnObject.of(yaml, CallSite.ofUser()));
+        List<CustomObject> more = new ArrayList<>(customObjects);
+        more.addAll(CustomObject.of(yaml, CallSite.ofUser()));
         return new Environment(name, stacks, shared, more);
     }
 
@@ -251,15 +251,15 @@ public final class Environment {
 
     /** Returns the custom objects, followed by the stacks with the environment's settings applied. */
     public List<AnyStack> stacks() {
-        if (shared.isEmpty() && own.isEmpty()) {
+        if (shared.isEmpty() && customObjects.isEmpty()) {
             return Collections.unmodifiableList(ConfigReaders.withCopies(stacks));
         }
         List<AnyStack> made = new ArrayList<>();
-        for (AnyStack stack : ConfigReaders.withCopies(stacks, own)) {
+        for (AnyStack stack : ConfigReaders.withCopies(stacks, customObjects)) {
             made.add(stack instanceof StackBase<?> ours ? DevelopmentShape.applyTo(ours.within(shared)) : stack);
         }
         // Custom objects come first, because they can include a Namespace.
-        List<AnyStack> all = new ArrayList<>(OwnObjects.of(withGeneratedSecrets(made), made));
+        List<AnyStack> all = new ArrayList<>(CustomObjects.of(withGeneratedSecrets(made), made));
         all.addAll(made);
         return Collections.unmodifiableList(all);
     }

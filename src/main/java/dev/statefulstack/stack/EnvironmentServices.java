@@ -57,7 +57,7 @@ final class EnvironmentServices {
     }
 
     /** Returns the Services with this name, in all namespaces. */
-    List<ServiceName> called(String service) {
+    List<ServiceName> withName(String service) {
         return byName.getOrDefault(service, List.of());
     }
 

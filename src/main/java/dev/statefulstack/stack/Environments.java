@@ -28,7 +28,7 @@ public final class Environments {
         }
         List<Finding> found = new ArrayList<>(References.check(environments, areAll));
         found.addAll(SharedObjects.check(environments));
-        found.addAll(ForgottenNamespaces.check(environments));
+        found.addAll(MissingNamespaces.check(environments));
         found.addAll(ConfigReaders.check(stacks.values()));
         if (areAll) {
             List<UnmatchedNames.Subject> all = new ArrayList<>();

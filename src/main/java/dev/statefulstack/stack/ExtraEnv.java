@@ -35,7 +35,7 @@ final class ExtraEnv {
         this.keepsReferences = keepsReferences;
         this.settings = settings;
         this.report = report;
-        this.extra = settings.options().given(Common.ENV);
+        this.extra = settings.options().given(CommonOptions.ENV);
     }
 
     static Plan addTo(Plan plan, Settings settings, Report report) {
@@ -56,7 +56,7 @@ final class ExtraEnv {
         }
         List<Group> groups = new ArrayList<>();
         for (Group group : plan.groups()) {
-            groups.add(group.withEnv(env.after(group, plan.site())));
+            groups.add(group.withEnv(env.after(group, plan.target())));
         }
         return plan.withGroups(groups);
     }
@@ -65,13 +65,13 @@ final class ExtraEnv {
         List<Env> computed = group.container().env();
         Set<String> computedNames = names(computed);
         Set<String> all = new HashSet<>(computedNames);
-        all.addAll(names(settings.options().values(Common.ENV)));
+        all.addAll(names(settings.options().values(CommonOptions.ENV)));
         Set<String> defined = new HashSet<>(computedNames);
         List<Env> env = new ArrayList<>(computed);
         for (Setting<Env> setting : extra) {
             Env typed = setting.get();
             Env variable = computed(setting, typed, group, site);
-            boolean refersWell = keepsReferences || refersWell(setting, variable, defined, all);
+            boolean refersWell = keepsReferences || hasValidReferences(setting, variable, defined, all);
             if (!defined.add(variable.name())) {
                 report.add(duplicate(setting, variable.name(), computedNames.contains(variable.name())));
             } else if (refersWell) {
@@ -112,7 +112,7 @@ final class ExtraEnv {
         return variable;
     }
 
-    private boolean refersWell(Setting<Env> setting, Env variable, Set<String> defined, Set<String> all) {
+    private boolean hasValidReferences(Setting<Env> setting, Env variable, Set<String> defined, Set<String> all) {
         boolean well = true;
         if (variable.source() instanceof Env.Text text) {
             for (String reference : EnvReferences.in(text.text())) {

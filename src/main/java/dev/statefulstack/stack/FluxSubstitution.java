@@ -57,7 +57,7 @@ final class FluxSubstitution {
                 }
             }
         }
-        if (!settings.options().all(Common.EDIT).isEmpty()) {
+        if (!settings.options().all(CommonOptions.EDIT).isEmpty()) {
             for (HasMetadata resource : resources) {
                 MapNode root = edits.walk(resource);
                 beforeEdits.put(resource, root == null ? new TreeSet<>() : expressions(root));
@@ -115,7 +115,7 @@ final class FluxSubstitution {
 
     /** We define that variable for the pod's shell, so it is never meant for Flux, whoever uses it. */
     private static boolean isOfPodName(String expression) {
-        String start = "${" + Env.OWN_NAME;
+        String start = "${" + Env.POD_NAME;
         return expression.startsWith(start) && !Character.isJavaIdentifierPart(expression.charAt(start.length()));
     }
 

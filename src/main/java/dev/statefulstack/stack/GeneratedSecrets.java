@@ -3,7 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.change.Credential.Format;
 import dev.statefulstack.change.SecretNeed;
 import dev.statefulstack.change.SecretNeeds;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Document;
@@ -41,7 +41,7 @@ final class GeneratedSecrets {
     private static final String CERT_MANAGER = "cert-manager.io/v1";
 
     private final CallSite line;
-    private final List<OwnObject> objects = new ArrayList<>();
+    private final List<CustomObject> objects = new ArrayList<>();
     private final Set<String> cas = new HashSet<>();
 
     /** By namespace and stack; without the stacks that take over a Helm release, whose Secrets exist. */
@@ -52,23 +52,23 @@ final class GeneratedSecrets {
     }
 
     /** @param own the user's objects, which may provide some of the Secrets */
-    static List<OwnObject> of(List<AnyStack> stacks, List<OwnObject> own, CallSite line) {
+    static List<CustomObject> of(List<AnyStack> stacks, List<CustomObject> own, CallSite line) {
         GeneratedSecrets secrets = new GeneratedSecrets(line);
         List<Document> documents = new ArrayList<>();
-        Map<String, SystemRules> systems = new TreeMap<>();
+        Map<String, SystemComparison> systems = new TreeMap<>();
         for (AnyStack any : stacks) {
             if (any instanceof StackBase<?> stack) {
                 Pipeline pipeline = Pipeline.of(stack);
                 documents.addAll(pipeline.documents());
-                Plan plan = pipeline.made();
-                SystemRules system = stack.changes();
+                Plan plan = pipeline.computedPlan();
+                SystemComparison system = stack.changes();
                 if (plan != null && system != null && plan.labels().release() == null) {
                     systems.putIfAbsent(plan.labels().system(), system);
                     secrets.labels.put(stack.namespace() + "/" + stack.name(), plan.labels());
                 }
             }
         }
-        for (OwnObject object : own) {
+        for (CustomObject object : own) {
             MapNode root = object.root();
             if (root != null) {
                 // One without a namespace gets that of the stacks, or is an error.
@@ -109,7 +109,7 @@ final class GeneratedSecrets {
                     "the Secret " + need + " is not generated, because it also needs " + String.join(", ", others),
                     "give those keys a Secret of their own, or add an ExternalSecret for all keys with .with(...)",
                     line.toString());
-            objects.add(new OwnObject(null, List.of(finding), line));
+            objects.add(new CustomObject(null, List.of(finding), line));
         }
     }
 
@@ -211,6 +211,6 @@ final class GeneratedSecrets {
         resource.setKind(kind);
         resource.setMetadata(metadata);
         resource.setAdditionalProperty("spec", spec);
-        objects.add(OwnObject.of(resource, line));
+        objects.add(CustomObject.of(resource, line));
     }
 }

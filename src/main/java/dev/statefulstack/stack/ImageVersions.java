@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param system the system's display name
  */
 public record ImageVersions(String system, Rules rules, Releases known) {
-    static final Rule OVER = Rule.warning(
+    static final Rule END_OF_LIFE = Rule.warning(
             "image-series-over",
             "an end-of-life series gets no fixes for vulnerabilities or bugs",
             "the upstream release lists, as collected by endoflife.date");
@@ -53,11 +53,11 @@ public record ImageVersions(String system, Rules rules, Releases known) {
                     system + " " + version + " is newer than the versions that this statefulstack release supports",
                     "use a newer statefulstack, or .allow(\"" + rules.untested().id() + "\", reason)"));
         } else {
-            over(settings, setting, report, version);
+            checkEndOfLife(settings, setting, report, version);
         }
     }
 
-    private void over(Settings settings, Setting<?> image, Report report, Version version) {
+    private void checkEndOfLife(Settings settings, Setting<?> image, Report report, Version version) {
         Releases.Series series = known.of(version);
         ImageReference given = settings.imageReference();
         // Other distributions of the system have their own support dates.
@@ -66,12 +66,12 @@ public record ImageVersions(String system, Rules rules, Releases known) {
                 && given != null
                 && given.lastSegment().equals(known.name())) {
             report.add(settings.finding(
-                    OVER,
+                    END_OF_LIFE,
                     image,
                     system + " " + series + " reached its end of life on " + series.until(),
                     "upgrade to " + known.newest()
                             + "; statefulstack plan OLD NEW prints the steps. If you have extended support, call"
-                            + " .allow(\"" + OVER.id() + "\", reason)"));
+                            + " .allow(\"" + END_OF_LIFE.id() + "\", reason)"));
         }
     }
 

@@ -2,10 +2,10 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.FieldTypes;
 import dev.statefulstack.rules.AmountRules;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.rules.EnvRules;
 import dev.statefulstack.rules.KeyRules;
 import dev.statefulstack.rules.NameRules;
@@ -20,14 +20,14 @@ public final class KnownRules {
 
     /** Returns the rules that generating the stack can report, alone or as part of an environment. */
     public static List<Rule> reportedBy(StackBase<?> stack) {
-        List<Rule> rules = new ArrayList<>(Checks.rules());
+        List<Rule> rules = new ArrayList<>(GeneralChecks.rules());
         rules.addAll(Rule.in(
                 StackBase.class,
-                OptionChecks.class,
+                OptionValidator.class,
                 RepeatedCalls.class,
-                ClientChecks.class,
-                IssuerChecks.class,
-                ReleaseChecks.class,
+                ClientValidator.class,
+                IssuerValidator.class,
+                ReleaseValidator.class,
                 ExtraEnv.class,
                 ImageVersions.class,
                 Edits.class,
@@ -37,7 +37,7 @@ public final class KnownRules {
                 Allow.class,
                 References.class,
                 SharedObjects.class,
-                ForgottenNamespaces.class));
+                MissingNamespaces.class));
         rules.addAll(Rule.in(
                 AmountRules.class,
                 EnvRules.class,
@@ -46,7 +46,7 @@ public final class KnownRules {
                 PeerRules.class,
                 PortRules.class));
         rules.addAll(stack.rules());
-        for (Check check : stack.checks()) {
+        for (ManifestCheck check : stack.checks()) {
             rules.addAll(check.rules());
         }
         return rules;
@@ -62,7 +62,7 @@ public final class KnownRules {
 
     /** Returns the additional rules for objects that {@code Environment.with} adds. */
     public static List<Rule> ofAddedObjects() {
-        List<Rule> rules = Rule.in(OwnObject.class, OwnObjects.class, OwnObjectChecks.class, KeyRules.class);
+        List<Rule> rules = Rule.in(CustomObject.class, CustomObjects.class, CustomObjectValidator.class, KeyRules.class);
         rules.addAll(FieldTypes.rules());
         return rules;
     }

@@ -29,7 +29,7 @@ public final class Links {
     private final String line;
     private final Set<ServiceName> services = new LinkedHashSet<>();
     private final Map<ServiceName, Set<String>> ports = new HashMap<>();
-    private final NamedServices named;
+    private final ServiceReferences named;
 
     /** Annotations that silence rules. */
     private final Set<String> allowed = new HashSet<>();
@@ -72,7 +72,7 @@ public final class Links {
                 }
             }
         }
-        named = new NamedServices(roots);
+        named = new ServiceReferences(roots);
         named.full().removeAll(services);
         addConfigMaps(documents);
     }
@@ -129,7 +129,7 @@ public final class Links {
     }
 
     /** Returns the other Services that it references, whether or not they exist. */
-    NamedServices named() {
+    ServiceReferences named() {
         return named;
     }
 
@@ -139,7 +139,7 @@ public final class Links {
 
     /** Whether these are the objects of {@code Environment.with}. */
     boolean isCustom() {
-        return stack instanceof OwnObjects;
+        return stack instanceof CustomObjects;
     }
 
     List<IngressPolicy> policies() {
@@ -159,10 +159,10 @@ public final class Links {
      * @param custom the user's policies in the stack's namespace
      */
     boolean admits(Caller caller, List<IngressPolicy> custom) {
-        if (!(stack instanceof StackBase<?> ours) || !ours.options().get(Common.NETWORK_POLICY)) {
+        if (!(stack instanceof StackBase<?> ours) || !ours.options().get(CommonOptions.NETWORK_POLICY)) {
             return true;
         }
-        List<Client> admitted = ours.options().values(Common.CLIENTS);
+        List<Client> admitted = ours.options().values(CommonOptions.CLIENTS);
         return admitted.isEmpty()
                 || admitted.stream().anyMatch(client -> isOne(client, caller))
                 || (!caller.pods().isEmpty() && isOne(StackBase.client(stack), caller))
@@ -219,7 +219,7 @@ public final class Links {
     /** Returns the location of the namespace call, because all environments may share the line that created the stack. */
     String place() {
         Setting<String> namespace =
-                stack instanceof StackBase<?> ours ? ours.options().setting(Common.NAMESPACE) : null;
+                stack instanceof StackBase<?> ours ? ours.options().setting(CommonOptions.NAMESPACE) : null;
         String known = namespace == null ? "" : namespace.origin().toString();
         return known.isEmpty() ? line : known;
     }
@@ -228,8 +228,8 @@ public final class Links {
         List<Setting<?>> calls = new ArrayList<>();
         if (stack instanceof StackBase<?> ours) {
             for (Setting<?> setting : ours.options().everything()) {
-                NamedServices typed =
-                        new NamedServices(setting.isExplicit() ? String.valueOf(setting.arguments()) : "");
+                ServiceReferences typed =
+                        new ServiceReferences(setting.isExplicit() ? String.valueOf(setting.arguments()) : "");
                 if (typed.names(service)) {
                     calls.add(setting);
                 }

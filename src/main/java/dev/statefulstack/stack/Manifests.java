@@ -10,7 +10,7 @@ import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.Registries;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.SharedParts;
 import dev.statefulstack.yaml.YamlWriter;
@@ -85,7 +85,7 @@ public final class Manifests {
             stacks.addAll(part.stacks);
         }
         Report together = new Report();
-        Checks.runAcross(Document.reportingTo(together, documents));
+        GeneralChecks.runAcross(Document.reportingTo(together, documents));
         for (Finding finding : together.findings()) {
             if (!findings.contains(finding)) {
                 findings.add(finding);
@@ -128,16 +128,16 @@ public final class Manifests {
     public SortedMap<String, String> images() {
         Map<String, String> sources = new HashMap<>();
         for (StackBase<?> stack : stacks) {
-            Registries registries = new Settings(stack.options()).site().registries();
+            Registries registries = new Settings(stack.options()).target().registries();
             if (!registries.equals(Registries.NONE)) {
                 for (String image : images(stack.withoutRegistries().manifests().documents)) {
-                    sources.put(registries.place(image), Registries.full(image));
+                    sources.put(registries.mirrored(image), Registries.normalize(image));
                 }
             }
         }
         SortedMap<String, String> images = new TreeMap<>();
         for (String image : images(documents)) {
-            images.put(image, sources.getOrDefault(image, Registries.full(image)));
+            images.put(image, sources.getOrDefault(image, Registries.normalize(image)));
         }
         return Collections.unmodifiableSortedMap(images);
     }
@@ -159,7 +159,7 @@ public final class Manifests {
      */
     @Deprecated
     public Set<String> namedNamespaces() {
-        return new NamedServices(roots()).namespaces();
+        return new ServiceReferences(roots()).namespaces();
     }
 
     /** Returns a copy with additional findings. */
@@ -214,7 +214,7 @@ public final class Manifests {
         Map<String, String> files = new LinkedHashMap<>();
         Map<String, Integer> uses = new HashMap<>();
         for (Document document : documents) {
-            String name = ConfigNames.hasHash(document) ? ConfigNames.baseName(document) : OwnObject.name(document);
+            String name = ConfigNames.hasHash(document) ? ConfigNames.baseName(document) : CustomObject.name(document);
             String file = name + "." + document.kind().toLowerCase(Locale.ROOT);
             String path = folders && !document.namespace().isEmpty() ? document.namespace() + "/" + file : file;
             int use = uses.merge(path, 1, Integer::sum);
@@ -234,11 +234,11 @@ public final class Manifests {
         OutputFolder output = new OutputFolder(folder);
         Map<String, byte[]> files = new LinkedHashMap<>();
         for (Map.Entry<String, String> file : files().entrySet()) {
-            output.refuseOutside(file.getKey());
+            output.requireInside(file.getKey());
             files.put(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
         }
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
-            if (!output.holds(file.getKey(), file.getValue())) {
+            if (!output.hasContent(file.getKey(), file.getValue())) {
                 output.write(file.getKey(), file.getValue());
             }
         }

@@ -3,7 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.monitoring.Monitoring;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Watcher;
+import dev.statefulstack.plan.PrometheusSettings;
 import java.util.Objects;
 
 /** Adds monitoring to a plan, and reports disabled alerts that do not exist. */
@@ -12,15 +12,15 @@ final class Monitored extends ChecksBase {
         super(settings, report);
     }
 
-    static Plan plan(StackBase<?> stack, Plan plan, Watcher watcher, Settings settings, Report report) {
+    static Plan plan(StackBase<?> stack, Plan plan, PrometheusSettings watcher, Settings settings, Report report) {
         Monitoring monitoring = monitoring(stack, plan, watcher, settings);
         new Monitored(settings, report).check(watcher, monitoring);
         return monitoring.plan();
     }
 
-    static Monitoring monitoring(StackBase<?> stack, Plan plan, Watcher watcher, Settings settings) {
+    static Monitoring monitoring(StackBase<?> stack, Plan plan, PrometheusSettings watcher, Settings settings) {
         // The certificate probe is a pod per stack, which takes too much of a laptop's memory.
-        boolean probesTls = settings.options().find(Common.DEVELOPMENT) == null;
+        boolean probesTls = settings.options().find(CommonOptions.DEVELOPMENT) == null;
         return new Monitoring(
                 plan,
                 watcher,
@@ -28,9 +28,9 @@ final class Monitored extends ChecksBase {
                 port -> probesTls && stack.clientNeeds(settings, port).encrypted());
     }
 
-    private void check(Watcher watcher, Monitoring monitoring) {
+    private void check(PrometheusSettings watcher, Monitoring monitoring) {
         Setting<?> call = Objects.requireNonNull(settings.monitoring());
-        for (String name : watcher.leftOut()) {
+        for (String name : watcher.disabledAlerts()) {
             // An environment may name the alerts of its other stacks: see UnmatchedNames.
             if (!call.isShared() && !monitoring.hasAlert(name)) {
                 add(

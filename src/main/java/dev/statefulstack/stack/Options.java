@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The options of one stack, with the calls that set them. Immutable: each change returns a copy. */
 public final class Options {
     private final String stack;
-    private final CallSite made;
+    private final CallSite creationSite;
     private final List<Entry> entries;
 
     /**
@@ -22,19 +22,19 @@ public final class Options {
 
     private Options(String stack, CallSite made, List<Entry> entries) {
         this.stack = stack;
-        this.made = made;
+        this.creationSite = made;
         this.entries = entries;
     }
 
     /** The options of a new stack, called by the stack's constructor. */
     public static Options named(@Nullable String stack) {
         Options options = new Options(String.valueOf(stack), CallSite.ofUser(), List.of());
-        return options.set(Common.NAME, stack, options.made, stack);
+        return options.set(CommonOptions.NAME, stack, options.creationSite, stack);
     }
 
     /** Returns a copy with another name, for additional pods of the stack. */
     public Options called(String name) {
-        return new Options(name, made, entries).set(Common.NAME, name, made, name);
+        return new Options(name, creationSite, entries).set(CommonOptions.NAME, name, creationSite, name);
     }
 
     /** Returns empty options for an environment. */
@@ -47,7 +47,7 @@ public final class Options {
         Options all = this;
         for (Entry entry : shared.entries) {
             List<Setting<?>> own = all0(entry.option());
-            boolean areJoined = Common.isJoined(entry.option());
+            boolean areJoined = CommonOptions.isMerged(entry.option());
             if (!areJoined && !own.isEmpty() && own.get(own.size() - 1).isExplicit()) {
                 continue;
             }
@@ -84,15 +84,15 @@ public final class Options {
     }
 
     /** Returns the source location that created the stack. */
-    CallSite made() {
-        return made;
+    CallSite creationSite() {
+        return creationSite;
     }
 
     /** Sets a default, unless the option already has a value. */
     public <T> Options orElse(Option<T> option, T value) {
         return indexOf(option) >= 0
                 ? this
-                : with(option, List.of(new Setting<>(option, value, listOf(value), made, false)));
+                : with(option, List.of(new Setting<>(option, value, listOf(value), creationSite, false)));
     }
 
     /** Replaces the default, unless the user has set the option. */
@@ -154,7 +154,7 @@ public final class Options {
         }
         List<Entry> changed = new ArrayList<>(entries);
         changed.remove(index);
-        return new Options(stack, made, changed);
+        return new Options(stack, creationSite, changed);
     }
 
     /** The last value, or null where there is none. */
@@ -215,7 +215,7 @@ public final class Options {
     }
 
     /** Returns the options with named items that a later call replaced. */
-    List<Option<?>> calledAgain() {
+    List<Option<?>> repeatedOptions() {
         List<Option<?>> options = new ArrayList<>(0);
         for (Entry entry : entries) {
             if (!entry.replaced().isEmpty()) {
@@ -225,7 +225,7 @@ public final class Options {
         return options;
     }
 
-    /** Returns the replaced calls of an option in {@link #calledAgain}, oldest first. */
+    /** Returns the replaced calls of an option in {@link #repeatedOptions}, oldest first. */
     @SuppressWarnings("unchecked") // with() files each setting under its own option
     <T> List<Setting<T>> replaced(Option<T> option) {
         return (List<Setting<T>>) (List<?>) replaced0(option);
@@ -265,7 +265,7 @@ public final class Options {
         } else {
             changed.set(index, entry);
         }
-        return new Options(stack, made, changed);
+        return new Options(stack, creationSite, changed);
     }
 
     private static List<@Nullable Object> listOf(@Nullable Object... arguments) {

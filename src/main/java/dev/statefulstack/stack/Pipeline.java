@@ -2,14 +2,14 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Watcher;
+import dev.statefulstack.plan.PrometheusSettings;
 import dev.statefulstack.resources.Images;
 import dev.statefulstack.resources.ResourceFactory;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record Pipeline(
         StackBase<?> stack,
         List<Finding> findings,
-        @Nullable Plan made,
+        @Nullable Plan computedPlan,
         List<HasMetadata> objects,
         List<Document> documents,
         @Nullable ContentNames names) {
@@ -38,9 +38,9 @@ record Pipeline(
     private static Pipeline of(StackBase<?> stack, boolean allFindings) {
         Settings settings = new Settings(stack.options());
         Report report = new Report();
-        OptionChecks.check(settings, stack.hasStatefulSets(), report);
+        OptionValidator.check(settings, stack.hasStatefulSets(), report);
         RepeatedCalls.check(settings, report);
-        ReleaseChecks.check(settings, report);
+        ReleaseValidator.check(settings, report);
         stack.check(settings, report);
         if (Allow.isUsed(settings)) {
             Allow.check(settings, KnownRules.allowableOn(stack), report);
@@ -49,17 +49,17 @@ record Pipeline(
             return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of(), null);
         }
         Plan plan = ExtraEnv.addTo(stack.plan(settings), settings, report);
-        Watcher watcher = settings.watcher();
+        PrometheusSettings watcher = settings.prometheus();
         if (watcher != null) {
             plan = Monitored.plan(stack, plan, watcher, settings, report);
         }
-        ReleaseChecks.check(stack, settings, plan, report);
-        IssuerChecks.check(settings, plan, report);
+        ReleaseValidator.check(stack, settings, plan, report);
+        IssuerValidator.check(settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);
         Edits edits = new Edits(settings, report);
         FluxSubstitution flux = new FluxSubstitution(settings, resources, edits, report);
         edits.apply(resources);
-        Images.place(resources, plan.site().registries());
+        Images.applyMirrors(resources, plan.target().registries());
         ContentNames names = new ContentNames(settings, plan, resources, edits, report);
         List<Document> documents = new ArrayList<>(resources.size());
         for (HasMetadata resource : resources) {
@@ -70,13 +70,13 @@ record Pipeline(
             }
         }
         Inventory all = new Inventory(documents, settings.kubernetesVersion());
-        Checks.run(all);
+        GeneralChecks.run(all);
         if (allFindings
-                || stack.isOpen()
-                || !settings.options().all(Common.EDIT).isEmpty()) {
-            Checks.runRest(documents, stack.systems());
+                || stack.runsCustomImage()
+                || !settings.options().all(CommonOptions.EDIT).isEmpty()) {
+            GeneralChecks.runRest(documents, stack.systems());
         }
-        for (Check check : stack.checks()) {
+        for (ManifestCheck check : stack.checks()) {
             check.check(all);
         }
         List<Finding> findings = UserCalls.in(Allow.filter(settings, report.findings()), settings);
@@ -96,7 +96,7 @@ record Pipeline(
 
     Plan plan() {
         refuseErrors();
-        return Objects.requireNonNull(made);
+        return Objects.requireNonNull(computedPlan);
     }
 
     void refuseErrors() {

@@ -33,7 +33,7 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     @Override
-    boolean isOpen() {
+    boolean runsCustomImage() {
         return true;
     }
 
@@ -79,7 +79,7 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     // ---- commands
     /** Sets the container's {@code command}, which replaces the image's entrypoint. */
     public S command(String... program) {
-        return words(ProcessOptions.COMMAND, program);
+        return setCommand(ProcessOptions.COMMAND, program);
     }
 
     /** Appends an argument to the container's {@code args}, which replace the image's. It can reference <code>$(POD_NAME)</code>. */
@@ -299,7 +299,7 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /** Sets a command option. The value is null if any argument is null. */
-    protected final S words(Option<List<String>> option, @Nullable String... words) {
+    protected final S setCommand(Option<List<String>> option, @Nullable String... words) {
         if (words == null) {
             return set(option, null);
         }

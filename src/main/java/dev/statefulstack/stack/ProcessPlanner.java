@@ -63,7 +63,7 @@ public final class ProcessPlanner {
                 settings.name(),
                 settings.image(),
                 new Container.Command(program == null ? List.of() : program, arguments),
-                List.of(Env.ownName()),
+                List.of(Env.podName()),
                 settings.resources(),
                 new Container.Security(options.find(ProcessOptions.USER), options.get(ProcessOptions.READ_ONLY_ROOT)));
     }
@@ -82,7 +82,7 @@ public final class ProcessPlanner {
     }
 
     /** Returns the init containers. */
-    public List<Container.Step> before() {
+    public List<Container.Step> initContainers() {
         return options.values(ProcessOptions.BEFORE_START);
     }
 
@@ -100,12 +100,12 @@ public final class ProcessPlanner {
     }
 
     /** Returns a TCP probe of the first client port, or null if there is none. */
-    public @Nullable Probe accepts() {
-        return accepts(ports);
+    public @Nullable Probe defaultReadiness() {
+        return defaultReadiness(ports);
     }
 
-    static @Nullable Probe accepts(List<Port> ports) {
-        List<Port> open = Port.accepting(ports);
+    static @Nullable Probe defaultReadiness(List<Port> ports) {
+        List<Port> open = Port.tcpClientPorts(ports);
         return open.isEmpty() ? null : Probe.tcp(open.get(0).name());
     }
 
@@ -174,7 +174,7 @@ public final class ProcessPlanner {
         return filled.append(text, from, text.length()).toString();
     }
 
-    static String mark(String name) {
+    static String placeholder(String name) {
         return "@{" + name + "}";
     }
 

@@ -34,7 +34,7 @@ final class References {
             "address-not-in-development",
             "the address belongs to the full-size stack, and does not resolve in a development environment",
             DNS);
-    private static final Rule KEPT_OUT = Rule.warning(
+    private static final Rule CLIENT_BLOCKED = Rule.warning(
             "client-kept-out",
             "the NetworkPolicy drops the client's connections, which then time out",
             "Kubernetes documentation: Network Policies");
@@ -85,7 +85,7 @@ final class References {
         }
         for (Caller caller : stack.callers(service)) {
             if (owner != stack && !owner.admits(caller, environment.policies(service.namespace()))) {
-                keptOut(stack, caller, owner.stack().name(), service);
+                reportBlockedClient(stack, caller, owner.stack().name(), service);
             }
         }
         Set<String> open = owner.ports(service);
@@ -102,23 +102,23 @@ final class References {
         }
     }
 
-    private void keptOut(Links stack, Caller caller, String server, ServiceName service) {
+    private void reportBlockedClient(Links stack, Caller caller, String server, ServiceName service) {
         String what = "the NetworkPolicy of " + server + " blocks this client";
         if (!stack.isCustom()) {
             add(
-                    KEPT_OUT,
+                    CLIENT_BLOCKED,
                     stack,
                     service,
                     what,
                     "call .clientsFrom(...) with this stack, or with its namespace, on " + server);
-        } else if (!stack.allows(KEPT_OUT)) {
+        } else if (!stack.allows(CLIENT_BLOCKED)) {
             String label = caller.pods().stream()
                     .flatMap(labels -> labels.entrySet().stream())
                     .min(Map.Entry.comparingByKey())
                     .map(first -> "\"" + first.getKey() + "\", \"" + first.getValue() + "\")")
                     .orElse("key, value), with a label of the pods,");
             findings.add(stack.finding(
-                    KEPT_OUT,
+                    CLIENT_BLOCKED,
                     caller,
                     what,
                     "call .clientsFrom(\"" + caller.namespace() + "\", " + label + " on " + server
@@ -145,7 +145,7 @@ final class References {
     }
 
     private void leavesEnvironment(EnvironmentServices environment, Links stack, ServiceName service) {
-        ServiceName meant = meant(environment, stack, service);
+        ServiceName meant = intendedService(environment, stack, service);
         EnvironmentServices other = meant == null ? other(service) : null;
         if (meant != null) {
             Links owner = Objects.requireNonNull(environment.owner(meant));
@@ -188,21 +188,21 @@ final class References {
     }
 
     /** Returns the Service with the same name in this environment, preferring the caller's namespace. */
-    private static @Nullable ServiceName meant(EnvironmentServices environment, Links stack, ServiceName service) {
+    private static @Nullable ServiceName intendedService(EnvironmentServices environment, Links stack, ServiceName service) {
         ServiceName near = new ServiceName(service.name(), stack.stack().namespace());
         if (stack.services().contains(near)) {
             // A reference to the stack's own name in another namespace is intentional: a mirror, or a forwarding collector.
             return null;
         }
-        List<ServiceName> called = environment.called(service.name());
+        List<ServiceName> called = environment.withName(service.name());
         return environment.owner(near) != null ? near : called.isEmpty() ? null : called.get(0);
     }
 
     /** Whether the other environments have a Service of that name, and this one has none. */
     private boolean isForgotten(EnvironmentServices environment, ServiceName service) {
-        return environment.called(service.name()).isEmpty()
+        return environment.withName(service.name()).isEmpty()
                 && environments.stream()
-                        .anyMatch(other -> !other.called(service.name()).isEmpty());
+                        .anyMatch(other -> !other.withName(service.name()).isEmpty());
     }
 
     private @Nullable EnvironmentServices other(ServiceName service) {

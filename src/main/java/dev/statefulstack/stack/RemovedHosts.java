@@ -13,7 +13,7 @@ final class RemovedHosts {
     static Set<String> of(AnyStack stack) {
         Set<String> removed = new HashSet<>();
         if (stack instanceof StackBase<?> small) {
-            StackBase<?> full = small.options().find(Common.FULL_SIZE);
+            StackBase<?> full = small.options().find(CommonOptions.FULL_SIZE);
             if (full != null) {
                 removed.addAll(hosts(full));
                 removed.removeAll(hosts(small));
@@ -25,10 +25,10 @@ final class RemovedHosts {
     private static Set<String> hosts(StackBase<?> stack) {
         Set<String> hosts = new HashSet<>();
         // An invalid stack has no plan, and has given out no address.
-        Plan plan = Pipeline.of(stack).made();
+        Plan plan = Pipeline.of(stack).computedPlan();
         if (plan != null) {
-            Dns dns = new Dns(plan.site());
-            plan.parts().accesses().forEach(service -> hosts.add(withoutDomain(dns.service(service.name()))));
+            Dns dns = new Dns(plan.target());
+            plan.parts().services().forEach(service -> hosts.add(withoutDomain(dns.service(service.name()))));
             plan.groups()
                     .forEach(group ->
                             group.identity().members(dns).forEach(member -> hosts.add(withoutDomain(member.host()))));

@@ -25,12 +25,12 @@ final class RepeatedCalls extends ChecksBase {
     }
 
     @Override
-    boolean isWrongForAll() {
+    boolean isStackIndependent() {
         return true;
     }
 
     static void check(Settings settings, Report report) {
-        for (Option<?> option : settings.options().calledAgain()) {
+        for (Option<?> option : settings.options().repeatedOptions()) {
             new RepeatedCalls(settings, report).check(option);
         }
     }

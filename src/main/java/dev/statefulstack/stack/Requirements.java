@@ -114,7 +114,7 @@ final class Requirements {
 
     private void present(Document document) {
         present.add(document.toString());
-        String secret = Secrets.givenBy(document);
+        String secret = Secrets.providedBy(document);
         if (!secret.isEmpty()) {
             present.add("Secret " + id(document.namespace(), secret));
         }
@@ -295,10 +295,10 @@ final class Requirements {
         KubernetesVersion newest = null;
         for (StackBase<?> stack : stacks) {
             List<Document> objects = own.getOrDefault(id(stack.namespace(), stack.name()), List.of());
-            stack.needs(new Inventory(objects, null)).forEach(this::add);
-            TargetCluster site = new Settings(stack.options()).site();
+            stack.nodeRequirements(new Inventory(objects, null)).forEach(this::add);
+            TargetCluster site = new Settings(stack.options()).target();
             Set<String> name = Collections.singleton(stack.name());
-            if (site.givesUsers()) {
+            if (site.assignsUserIds()) {
                 add(new Requirement(Kind.OPEN_SHIFT, "", "", "", Collections.emptyMap(), Collections.emptySet()));
             }
             for (Workload workload : Workload.in(objects)) {

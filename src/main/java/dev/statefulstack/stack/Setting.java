@@ -147,7 +147,7 @@ public final class Setting<T> {
     /** @param secret whether to mask the last argument regardless of its name */
     private String text(boolean secret) {
         List<List<Span>> secrets = secrets();
-        if (option == Common.NAME) {
+        if (option == CommonOptions.NAME) {
             // The name is an argument of the factory method, whose name is unknown here.
             Object name = arguments.get(0);
             return name == null ? "the name null" : "the name \"" + name + '"';
@@ -179,7 +179,7 @@ public final class Setting<T> {
 
     /** Returns whether the arguments are a name and a literal value, rather than a Secret name and a key. */
     private boolean isNamed() {
-        return (option == Common.ENV
+        return (option == CommonOptions.ENV
                         || value instanceof KeyValue
                         || option.method().equals("config"))
                 && arguments.size() == 2

@@ -17,12 +17,12 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Registries;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Rights;
+import dev.statefulstack.plan.Rbac;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.TargetCluster;
-import dev.statefulstack.plan.Watcher;
+import dev.statefulstack.plan.PrometheusSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class Settings {
 
     /** Returns a stack's image without validating the stack. */
     public static String imageOf(StackBase<?> stack) {
-        return stack.options().get(Common.IMAGE);
+        return stack.options().get(CommonOptions.IMAGE);
     }
 
     /** Returns all options, for reading the system-specific ones. */
@@ -55,67 +55,67 @@ public final class Settings {
     }
 
     public int replicas() {
-        return options.get(Common.REPLICAS);
+        return options.get(CommonOptions.REPLICAS);
     }
 
     public int firstOrdinal() {
-        return options.get(Common.FIRST_ORDINAL);
+        return options.get(CommonOptions.FIRST_ORDINAL);
     }
 
     public String image() {
-        return options.get(Common.IMAGE);
+        return options.get(CommonOptions.IMAGE);
     }
 
     /** Returns the image for messages: the string {@code "null"} if the argument was null. */
     public String imageText() {
-        return String.valueOf(options.find(Common.IMAGE));
+        return String.valueOf(options.find(CommonOptions.IMAGE));
     }
 
     /** Returns the parsed image, or null if it is missing or invalid. */
     public @Nullable ImageReference imageReference() {
-        String image = options.find(Common.IMAGE);
+        String image = options.find(CommonOptions.IMAGE);
         return image == null ? null : ImageReference.parse(image);
     }
 
     /** Returns the official image that the user declared the image compatible with; null if none, or if the image changed since. */
     public <C> @Nullable C contract(Option<NamedImage<C>> option) {
         NamedImage<C> named = options.find(option);
-        return named != null && named.image().equals(options.find(Common.IMAGE)) ? named.contract() : null;
+        return named != null && named.image().equals(options.find(CommonOptions.IMAGE)) ? named.contract() : null;
     }
 
-    public TargetCluster site() {
+    public TargetCluster target() {
         return new TargetCluster(
-                options.get(Common.NAMESPACE),
-                options.get(Common.CLUSTER_DOMAIN),
+                options.get(CommonOptions.NAMESPACE),
+                options.get(CommonOptions.CLUSTER_DOMAIN),
                 Objects.requireNonNull(kubernetesVersion()),
                 registries(),
-                Boolean.TRUE.equals(options.find(Common.OPEN_SHIFT)));
+                Boolean.TRUE.equals(options.find(CommonOptions.OPEN_SHIFT)));
     }
 
     private Registries registries() {
-        String all = options.find(Common.REGISTRY);
-        Map<String, String> single = map(Common.SINGLE_REGISTRY);
+        String all = options.find(CommonOptions.REGISTRY);
+        Map<String, String> single = map(CommonOptions.SINGLE_REGISTRY);
         return all == null && single.isEmpty() ? Registries.NONE : new Registries(all == null ? "" : all, single);
     }
 
     /** Returns null if the version is invalid. */
     public @Nullable KubernetesVersion kubernetesVersion() {
-        String text = options.find(Common.KUBERNETES_VERSION);
+        String text = options.find(CommonOptions.KUBERNETES_VERSION);
         return text == null ? null : KubernetesVersion.parse(text);
     }
 
     public Dns dns() {
-        return new Dns(site());
+        return new Dns(target());
     }
 
     /** Returns the Helm release that the stack takes over, or null. */
     public @Nullable BitnamiRelease release() {
-        return options.find(Common.RELEASE);
+        return options.find(CommonOptions.RELEASE);
     }
 
     /** Returns the certificate in this Secret, with the user's cert-manager issuer if there is one. */
     public Certificate certificate(String secret, List<String> names, Set<Certificate.Need> needs) {
-        return new Certificate(secret, names, needs, options.find(Common.ISSUER));
+        return new Certificate(secret, names, needs, options.find(CommonOptions.ISSUER));
     }
 
     /** Returns the members' user ID: the image's, or Bitnami's if the stack takes over a release and its files. */
@@ -124,19 +124,19 @@ public final class Settings {
     }
 
     public Resources resources() {
-        Common.Cpu cpu = options.get(Common.CPU);
-        return new Resources(cpu.request(), cpu.limit(), options.get(Common.MEMORY));
+        CommonOptions.Cpu cpu = options.get(CommonOptions.CPU);
+        return new Resources(cpu.request(), cpu.limit(), options.get(CommonOptions.MEMORY));
     }
 
     /** The size of each member's volume, of a system that always has one. */
     public String storageSize() {
-        return options.get(Common.STORAGE).size();
+        return options.get(CommonOptions.STORAGE).size();
     }
 
     /** Returns the volumeClaimTemplate for the members' data. */
     public Storage.Claim claim(String name, String mountPath) {
-        Common.Disk disk = options.get(Common.STORAGE);
-        String storageClass = disk.storageClass() == null ? options.find(Common.STORAGE_CLASS) : disk.storageClass();
+        CommonOptions.Disk disk = options.get(CommonOptions.STORAGE);
+        String storageClass = disk.storageClass() == null ? options.find(CommonOptions.STORAGE_CLASS) : disk.storageClass();
         return new Storage.Claim(name, mountPath, disk.size(), storageClass);
     }
 
@@ -146,11 +146,11 @@ public final class Settings {
      * @param version of the system, or null when it is not known
      */
     public Plan plan(String system, @Nullable String version, Plan.Parts parts) {
-        Map<String, String> annotations = map(Common.ANNOTATION);
-        for (KeyValue allow : options.values(Common.ALLOW)) {
+        Map<String, String> annotations = map(CommonOptions.ANNOTATION);
+        for (KeyValue allow : options.values(CommonOptions.ALLOW)) {
             annotations.put(Document.ALLOW + allow.key(), allow.value());
         }
-        if (options.find(Common.DEVELOPMENT) != null) {
+        if (options.find(CommonOptions.DEVELOPMENT) != null) {
             annotations.put(Labels.DEVELOPMENT, "true");
         }
         BitnamiRelease release = release();
@@ -159,21 +159,21 @@ public final class Settings {
                 name(),
                 release == null ? null : release.name(),
                 version,
-                map(Common.LABEL),
+                map(CommonOptions.LABEL),
                 annotations,
-                map(Common.POD_ANNOTATION),
-                ofEnvironment(Common.POD_ANNOTATION));
+                map(CommonOptions.POD_ANNOTATION),
+                ofEnvironment(CommonOptions.POD_ANNOTATION));
         Placement placement = new Placement(
-                map(Common.NODE_SELECTOR),
-                options.values(Common.TOLERATION),
-                options.get(Common.ZONES),
-                options.find(Common.SERVICE_ACCOUNT),
-                options.values(Common.PULL_SECRET),
-                options.find(Common.PRIORITY_CLASS),
-                Rights.NONE);
+                map(CommonOptions.NODE_SELECTOR),
+                options.values(CommonOptions.TOLERATION),
+                options.get(CommonOptions.ZONES),
+                options.find(CommonOptions.SERVICE_ACCOUNT),
+                options.values(CommonOptions.PULL_SECRET),
+                options.find(CommonOptions.PRIORITY_CLASS),
+                Rbac.NONE);
         Plan.Protection protection = new Plan.Protection(
-                options.get(Common.BUDGET), options.get(Common.NETWORK_POLICY), options.values(Common.CLIENTS));
-        return new Plan(site(), labels, placement, protection, parts);
+                options.get(CommonOptions.BUDGET), options.get(CommonOptions.NETWORK_POLICY), options.values(CommonOptions.CLIENTS));
+        return new Plan(target(), labels, placement, protection, parts);
     }
 
     /** Returns the plan of a single group, with its headless Service, its client Service and its safeguards. */
@@ -195,58 +195,58 @@ public final class Settings {
     /** A finding about the setting of an option of this stack, or about its default. */
     public Finding finding(Rule rule, @Nullable Setting<?> about, String what, String fix) {
         return about == null
-                ? new Finding(rule, name(), what, fix, options.made().toString())
+                ? new Finding(rule, name(), what, fix, options.creationSite().toString())
                 : about.finding(rule, name(), what, fix);
     }
 
     /** Returns the call that enables monitoring, or null if it is disabled. */
     public @Nullable Setting<?> monitoring() {
-        return watcher() == null ? null : options.setting(Common.MONITORING);
+        return prometheus() == null ? null : options.setting(CommonOptions.MONITORING);
     }
 
     @Nullable
-    Watcher watcher() {
-        Optional<Watcher> monitoring = options.find(Common.MONITORING);
+    PrometheusSettings prometheus() {
+        Optional<PrometheusSettings> monitoring = options.find(CommonOptions.MONITORING);
         return monitoring == null ? null : monitoring.orElse(null);
     }
 
     public boolean hasNetworkPolicies() {
-        return Boolean.TRUE.equals(options.find(Common.NETWORK_POLICY));
+        return Boolean.TRUE.equals(options.find(CommonOptions.NETWORK_POLICY));
     }
 
     public @Nullable Setting<Integer> replicasSetting() {
-        return options.setting(Common.REPLICAS);
+        return options.setting(CommonOptions.REPLICAS);
     }
 
     /** Null where the number is the default. */
-    public @Nullable Setting<Integer> saidReplicas() {
-        return options.explicit(Common.REPLICAS);
+    public @Nullable Setting<Integer> explicitReplicas() {
+        return options.explicit(CommonOptions.REPLICAS);
     }
 
     public @Nullable Setting<Integer> firstOrdinalSetting() {
-        return options.setting(Common.FIRST_ORDINAL);
+        return options.setting(CommonOptions.FIRST_ORDINAL);
     }
 
     /** Returns null if the user set no storage and the system has no default. */
     public @Nullable Setting<?> storageSetting() {
-        return options.setting(Common.STORAGE);
+        return options.setting(CommonOptions.STORAGE);
     }
 
     /** Null where the size is the default. */
-    public @Nullable Setting<?> saidStorage() {
-        return options.explicit(Common.STORAGE);
+    public @Nullable Setting<?> explicitStorage() {
+        return options.explicit(CommonOptions.STORAGE);
     }
 
     public @Nullable Setting<String> imageSetting() {
-        return options.setting(Common.IMAGE);
+        return options.setting(CommonOptions.IMAGE);
     }
 
     public @Nullable Setting<String> memorySetting() {
-        return options.setting(Common.MEMORY);
+        return options.setting(CommonOptions.MEMORY);
     }
 
     public List<Setting<Env>> envSettings() {
-        return options.given(Common.ENV);
+        return options.given(CommonOptions.ENV);
     }
 
     /** Returns only the environment's values. A stack's pod annotations are not put on Job pods, where they would rerun the Jobs. */

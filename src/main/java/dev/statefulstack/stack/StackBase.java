@@ -1,11 +1,11 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -49,21 +49,21 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** @param options with the system's defaults, which override the shared defaults */
     protected StackBase(Options options) {
-        this.options = Common.withDefaults(options);
+        this.options = CommonOptions.withDefaults(options);
     }
 
     /** Returns the options of a new stack, with the defaults that every system must define. */
     protected static Options options(String name, String image, String storage, String cpu, String memory) {
         return Options.named(name)
-                .orElse(Common.IMAGE, image)
-                .orElse(Common.STORAGE, new Common.Disk(storage, null))
-                .orElse(Common.CPU, new Common.Cpu(cpu, null))
-                .orElse(Common.MEMORY, memory);
+                .orElse(CommonOptions.IMAGE, image)
+                .orElse(CommonOptions.STORAGE, new CommonOptions.Disk(storage, null))
+                .orElse(CommonOptions.CPU, new CommonOptions.Cpu(cpu, null))
+                .orElse(CommonOptions.MEMORY, memory);
     }
 
     /** Returns the options of a new stack that has no default image and no default volume. */
     protected static Options options(String name, String cpu, String memory) {
-        return Options.named(name).orElse(Common.CPU, new Common.Cpu(cpu, null)).orElse(Common.MEMORY, memory);
+        return Options.named(name).orElse(CommonOptions.CPU, new CommonOptions.Cpu(cpu, null)).orElse(CommonOptions.MEMORY, memory);
     }
 
     // ---- implemented by each system
@@ -77,7 +77,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     protected abstract void check(Settings settings, Report report);
 
     /** Returns what {@code plan} knows about the system, such as its credentials; null if the stack is no known system. */
-    protected @Nullable SystemRules changes() {
+    protected @Nullable SystemComparison changes() {
         return null;
     }
 
@@ -87,17 +87,17 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /** Returns the system's checks of the generated manifests, which run in addition to the general checks. */
-    protected List<Check> checks() {
+    protected List<ManifestCheck> checks() {
         return List.of();
     }
 
     /** Returns the checks of the systems that this stack can run. They describe their servers to the general server rules. */
-    protected List<Check> systems() {
+    protected List<ManifestCheck> systems() {
         return checks();
     }
 
     /** Returns the prerequisites that no manifest shows, such as kernel settings of the Kubernetes nodes. */
-    protected List<Requirement> needs(Inventory own) {
+    protected List<Requirement> nodeRequirements(Inventory own) {
         return List.of();
     }
 
@@ -125,7 +125,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /** Returns whether the user supplies commands, probes and files, so that options can violate any rule. */
-    boolean isOpen() {
+    boolean runsCustomImage() {
         return false;
     }
 
@@ -140,7 +140,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param namespace a DNS label. It is part of the DNS names that the pods use to reach each other
      */
     public S namespace(String namespace) {
-        return set(Common.NAMESPACE, namespace);
+        return set(CommonOptions.NAMESPACE, namespace);
     }
 
     /**
@@ -148,7 +148,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * setting, which statefulstack cannot detect.
      */
     public S clusterDomain(String domain) {
-        return set(Common.CLUSTER_DOMAIN, domain);
+        return set(CommonOptions.CLUSTER_DOMAIN, domain);
     }
 
     /**
@@ -158,23 +158,23 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param version a minor version, such as {@code 1.30}
      */
     public S kubernetesVersion(String version) {
-        return set(Common.KUBERNETES_VERSION, version);
+        return set(CommonOptions.KUBERNETES_VERSION, version);
     }
 
     // ---- replicas and image
     /** Sets the number of pods. Default: 3. */
     public S replicas(int replicas) {
-        return set(Common.REPLICAS, replicas);
+        return set(CommonOptions.REPLICAS, replicas);
     }
 
     /** Sets the ordinal of the first pod ({@code spec.ordinals.start}). Default: 0. */
     public S firstOrdinal(int ordinal) {
-        return set(Common.FIRST_ORDINAL, ordinal);
+        return set(CommonOptions.FIRST_ORDINAL, ordinal);
     }
 
     /** Sets the container image. For a built-in system, the tag must contain the version. */
     public S image(String image) {
-        return set(Common.IMAGE, image);
+        return set(CommonOptions.IMAGE, image);
     }
 
     // ---- resources and environment variables
@@ -185,7 +185,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param size a Kubernetes quantity such as {@code 100Gi}
      */
     public S storage(String size) {
-        return record(Common.STORAGE, size == null ? null : new Common.Disk(size, null), size);
+        return record(CommonOptions.STORAGE, size == null ? null : new CommonOptions.Disk(size, null), size);
     }
 
     /**
@@ -195,8 +195,8 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      */
     public S storage(String size, String storageClass) {
         return record(
-                Common.STORAGE,
-                size == null || storageClass == null ? null : new Common.Disk(size, storageClass),
+                CommonOptions.STORAGE,
+                size == null || storageClass == null ? null : new CommonOptions.Disk(size, storageClass),
                 size,
                 storageClass);
     }
@@ -207,13 +207,13 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param request a Kubernetes quantity such as {@code 500m} or {@code 2}
      */
     public S cpu(String request) {
-        return record(Common.CPU, request == null ? null : new Common.Cpu(request, null), request);
+        return record(CommonOptions.CPU, request == null ? null : new CommonOptions.Cpu(request, null), request);
     }
 
     /** Sets the CPU request and the CPU limit of each pod. */
     public S cpu(String request, String limit) {
         return record(
-                Common.CPU, request == null || limit == null ? null : new Common.Cpu(request, limit), request, limit);
+                CommonOptions.CPU, request == null || limit == null ? null : new CommonOptions.Cpu(request, limit), request, limit);
     }
 
     /**
@@ -222,7 +222,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param memory a Kubernetes quantity such as {@code 4Gi}
      */
     public S memory(String memory) {
-        return set(Common.MEMORY, memory);
+        return set(CommonOptions.MEMORY, memory);
     }
 
     /**
@@ -230,7 +230,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * name is an error: to replace a variable that you added, call {@link #withoutEnv(String)} first.
      */
     public S env(String name, String value) {
-        return add(Common.ENV, name == null || value == null ? null : Env.of(name, value), name, value);
+        return add(CommonOptions.ENV, name == null || value == null ? null : Env.of(name, value), name, value);
     }
 
     /**
@@ -239,13 +239,13 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * ({@link Env.Self}).
      */
     public S env(String name, Env.Source source) {
-        return add(Common.ENV, name == null || source == null ? null : new Env(name, source), name, source);
+        return add(CommonOptions.ENV, name == null || source == null ? null : new Env(name, source), name, source);
     }
 
     /** Adds an environment variable from a key of an existing Secret. */
     public S envFromSecret(String name, String secret, String key) {
         Env env = name == null || secret == null || key == null ? null : new Env(name, new Env.SecretKey(secret, key));
-        return add(Common.ENV_FROM_SECRET, env, name, secret, key);
+        return add(CommonOptions.ENV_FROM_SECRET, env, name, secret, key);
     }
 
     /** Adds an environment variable from a key of an existing ConfigMap. */
@@ -253,12 +253,12 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         Env env = name == null || configMap == null || key == null
                 ? null
                 : new Env(name, new Env.ConfigKey(configMap, key, false));
-        return add(Common.ENV_FROM_CONFIG_MAP, env, name, configMap, key);
+        return add(CommonOptions.ENV_FROM_CONFIG_MAP, env, name, configMap, key);
     }
 
     /** Removes an environment variable that an earlier call added, but never a generated one. An unknown name causes a finding. */
     public S withoutEnv(String name) {
-        return forget(Common.ENV, name, "withoutEnv");
+        return unset(CommonOptions.ENV, name, "withoutEnv");
     }
 
     // ---- labels and annotations
@@ -268,39 +268,39 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * Jobs under new names.
      */
     public S label(String key, String value) {
-        return put(Common.LABEL, entry(key, value), key, value);
+        return put(CommonOptions.LABEL, entry(key, value), key, value);
     }
 
     /** Adds an annotation to all objects but not to the pods, or replaces its value. */
     public S annotation(String key, String value) {
-        return put(Common.ANNOTATION, entry(key, value), key, value);
+        return put(CommonOptions.ANNOTATION, entry(key, value), key, value);
     }
 
     /** Adds an annotation to the pods, or replaces its value. Changing it restarts the pods. */
     public S podAnnotation(String key, String value) {
-        return put(Common.POD_ANNOTATION, entry(key, value), key, value);
+        return put(CommonOptions.POD_ANNOTATION, entry(key, value), key, value);
     }
 
     // ---- scheduling
     /** Sets the ServiceAccount of the pods. Its token is mounted only for PostgreSQL. */
     public S serviceAccount(String name) {
-        return set(Common.SERVICE_ACCOUNT, name);
+        return set(CommonOptions.SERVICE_ACCOUNT, name);
     }
 
     /** Schedules the pods only on Kubernetes nodes with this label. Call it once for each label. */
     public S nodeSelector(String key, String value) {
-        return put(Common.NODE_SELECTOR, entry(key, value), key, value);
+        return put(CommonOptions.NODE_SELECTOR, entry(key, value), key, value);
     }
 
     /** Removes a label that {@link #nodeSelector} added. An unknown key causes a finding. */
     public S withoutNodeSelector(String key) {
-        return forget(Common.NODE_SELECTOR, key, "withoutNodeSelector");
+        return unset(CommonOptions.NODE_SELECTOR, key, "withoutNodeSelector");
     }
 
     /** Adds a toleration for the taint with this key and any value. The usual effect is {@code Toleration.Effect.NO_SCHEDULE}. */
     public S toleration(String key, Toleration.Effect effect) {
         return add(
-                Common.TOLERATION,
+                CommonOptions.TOLERATION,
                 key == null || effect == null ? null : new Toleration(key, null, effect),
                 key,
                 effect);
@@ -309,7 +309,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     /** Adds a toleration for the taint with this key and value, such as {@code "dedicated", "data", Toleration.Effect.NO_SCHEDULE}. */
     public S toleration(String key, String value, Toleration.Effect effect) {
         return add(
-                Common.TOLERATION,
+                CommonOptions.TOLERATION,
                 key == null || value == null || effect == null ? null : new Toleration(key, value, effect),
                 key,
                 value,
@@ -318,7 +318,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Spreads the pods evenly across zones if possible. This is the default, and reverts {@link #requireZoneSpread}. */
     public S preferZoneSpread() {
-        return record(Common.ZONES, Placement.ZoneSpread.PREFERRED);
+        return record(CommonOptions.ZONES, Placement.ZoneSpread.PREFERRED);
     }
 
     /**
@@ -326,23 +326,23 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * is preferred, not required.
      */
     public S requireZoneSpread() {
-        return record(Common.ZONES, Placement.ZoneSpread.REQUIRED);
+        return record(CommonOptions.ZONES, Placement.ZoneSpread.REQUIRED);
     }
 
     /** Adds an image pull Secret. It must exist in the stack's namespace. */
     public S pullSecret(String secret) {
-        return put(Common.PULL_SECRET, secret, secret);
+        return put(CommonOptions.PULL_SECRET, secret, secret);
     }
 
     /** Sets the PriorityClass of the pods. */
     public S priorityClass(String name) {
-        return set(Common.PRIORITY_CLASS, name);
+        return set(CommonOptions.PRIORITY_CLASS, name);
     }
 
     // ---- network policy, monitoring and disruption budget
     /** Omits the NetworkPolicy. */
     public S withoutNetworkPolicy() {
-        return record(Common.NETWORK_POLICY, false);
+        return record(CommonOptions.NETWORK_POLICY, false);
     }
 
     /**
@@ -350,7 +350,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * stack's own. Default: all pods can connect. External clients are not affected.
      */
     public S clientsFrom(String namespace) {
-        return put(Common.CLIENTS, namespace == null ? null : Client.of(namespace), namespace);
+        return put(CommonOptions.CLIENTS, namespace == null ? null : Client.of(namespace), namespace);
     }
 
     /**
@@ -359,9 +359,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      */
     public S clientsFrom(String namespace, String key, String value) {
         Client client = namespace == null || key == null || value == null ? null : Client.of(namespace, key, value);
-        return options.values(Common.CLIENTS).contains(client)
+        return options.values(CommonOptions.CLIENTS).contains(client)
                 ? copy(options)
-                : add(Common.CLIENTS, client, namespace, key, value);
+                : add(CommonOptions.CLIENTS, client, namespace, key, value);
     }
 
     /**
@@ -370,7 +370,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param stack the client stack, with its namespace already set
      */
     public S clientsFrom(AnyStack stack) {
-        return put(Common.CLIENTS, stack == null ? null : client(stack), stack);
+        return put(CommonOptions.CLIENTS, stack == null ? null : client(stack), stack);
     }
 
     /**
@@ -379,17 +379,17 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param prometheus such as {@code Prometheus.operator("release", "kube-prometheus-stack")}
      */
     public S monitoring(Prometheus prometheus) {
-        return record(Common.MONITORING, Common.monitoring(prometheus), prometheus);
+        return record(CommonOptions.MONITORING, CommonOptions.monitoring(prometheus), prometheus);
     }
 
     /** Disables monitoring for this stack, even if its environment enables it. */
     public S withoutMonitoring() {
-        return record(Common.MONITORING.called("withoutMonitoring"), Optional.empty());
+        return record(CommonOptions.MONITORING.called("withoutMonitoring"), Optional.empty());
     }
 
     /** Omits the PodDisruptionBudget. */
     public S withoutDisruptionBudget() {
-        return record(Common.BUDGET, false);
+        return record(CommonOptions.BUDGET, false);
     }
 
     /** Omits the NetworkPolicy and the PodDisruptionBudget. */
@@ -412,9 +412,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param change modifies the object in place
      */
     public <T extends HasMetadata> S edit(Class<T> type, String name, Consumer<? super T> change) {
-        Common.Edit<T> edit =
-                type == null || name == null || change == null ? null : new Common.Edit<>(type, name, change);
-        return add(Common.EDIT, edit, type, name, change);
+        CommonOptions.Edit<T> edit =
+                type == null || name == null || change == null ? null : new CommonOptions.Edit<>(type, name, change);
+        return add(CommonOptions.EDIT, edit, type, name, change);
     }
 
     /**
@@ -426,7 +426,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param name the ConfigMap's name without the hash, such as {@code shop-config}
      */
     public S keepConfigMap(String name) {
-        return put(Common.KEEP_CONFIG_MAP, name, name);
+        return put(CommonOptions.KEEP_CONFIG_MAP, name, name);
     }
 
     /**
@@ -437,7 +437,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * @param reason why the finding is acceptable here
      */
     public S allow(String ruleId, String reason) {
-        return put(Common.ALLOW, entry(ruleId, reason), ruleId, reason);
+        return put(CommonOptions.ALLOW, entry(ruleId, reason), ruleId, reason);
     }
 
     // ---- outputs
@@ -454,7 +454,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     @Override
     public String namespace() {
-        return String.valueOf(options.find(Common.NAMESPACE));
+        return String.valueOf(options.find(CommonOptions.NAMESPACE));
     }
 
     @Override
@@ -510,26 +510,26 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Returns a copy without registry mirrors. */
     final S withoutRegistries() {
-        return copy(options.without(Common.REGISTRY).without(Common.SINGLE_REGISTRY));
+        return copy(options.without(CommonOptions.REGISTRY).without(CommonOptions.SINGLE_REGISTRY));
     }
 
     /** Returns the NetworkPolicy peer that selects the stack's pods. */
     static Client client(AnyStack stack) {
         BitnamiRelease release =
-                stack instanceof StackBase<?> ours ? ours.options().find(Common.RELEASE) : null;
+                stack instanceof StackBase<?> ours ? ours.options().find(CommonOptions.RELEASE) : null;
         return Client.of(stack.namespace(), Labels.INSTANCE, release == null ? stack.name() : release.name());
     }
 
     /** Sets a custom image, and the official image that it is compatible with. */
     protected final <C> S image(Option<NamedImage<C>> option, @Nullable String image, @Nullable C contract) {
         NamedImage<C> named = image == null || contract == null ? null : new NamedImage<>(image, contract);
-        return set(Common.IMAGE, image).record(option, named, image, contract);
+        return set(CommonOptions.IMAGE, image).record(option, named, image, contract);
     }
 
     // ---- migration from a Helm release
     /** Reuses the volumes of a release. The system then uses the chart's defaults: see {@link #isTakenOver}. */
     protected final S takeOver(@Nullable BitnamiRelease release) {
-        return set(Common.RELEASE, release);
+        return set(CommonOptions.RELEASE, release);
     }
 
     /** Returns the names that the system's charts can give to a release's objects, the most common first. */
@@ -539,30 +539,30 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Returns whether the stack takes over a release. */
     protected static boolean isTakenOver(Options options) {
-        return options.find(Common.RELEASE) != null;
+        return options.find(CommonOptions.RELEASE) != null;
     }
 
     /** Returns the release that the stack takes over, or null. */
     protected static @Nullable BitnamiRelease releaseOf(Options options) {
-        return options.find(Common.RELEASE);
+        return options.find(CommonOptions.RELEASE);
     }
 
     // ---- for systems with TLS
 
     /** Sets the cert-manager issuer of the plan's certificates. */
     protected final S issuer(@Nullable Issuer issuer) {
-        return set(Common.ISSUER, issuer);
+        return set(CommonOptions.ISSUER, issuer);
     }
 
     /** Reverts {@link #issuer}, for options that disable TLS. */
     protected final S withoutIssuer() {
-        return forget(Common.ISSUER);
+        return unset(CommonOptions.ISSUER);
     }
 
     // ---- for systems that are built on an inner stack
     /** Returns the options without the user's environment variables, which are added after the system's. */
     protected final Options withoutEnv() {
-        return options.without(Common.ENV);
+        return options.without(CommonOptions.ENV);
     }
 
     /** Returns the plan of the inner stack, including its environment variables. */
@@ -588,16 +588,16 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /** Removes all values of an option. */
-    protected final <T> S forget(Option<T> option) {
+    protected final <T> S unset(Option<T> option) {
         return copy(options.without(option));
     }
 
     /** Removes the value with this first argument. If there is none, a finding quotes the call. */
-    protected final <T> S forget(Option<T> option, @Nullable String firstArgument, String call) {
+    protected final <T> S unset(Option<T> option, @Nullable String firstArgument, String call) {
         Options without = options.without(option, firstArgument);
         return without.all(option).size() < options.all(option).size()
                 ? copy(without)
-                : add(Common.MISSED.called(call), firstArgument, firstArgument);
+                : add(CommonOptions.NOTHING_TO_REMOVE.called(call), firstArgument, firstArgument);
     }
 
     /** Appends a value to a repeatable option. */

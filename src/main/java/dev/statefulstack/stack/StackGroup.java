@@ -28,8 +28,8 @@ public final class StackGroup {
 
         /** Returns the source location that created or added the stack. It is an object, because a {@link Document} formats it lazily. */
         public Object origin() {
-            return stack instanceof StackBase<?> ours && ours.options().made().isKnown()
-                    ? ours.options().made()
+            return stack instanceof StackBase<?> ours && ours.options().creationSite().isKnown()
+                    ? ours.options().creationSite()
                     : line;
         }
 

@@ -4,7 +4,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.monitoring.Monitoring;
 import dev.statefulstack.plan.Registries;
-import dev.statefulstack.plan.Watcher;
+import dev.statefulstack.plan.PrometheusSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,19 +50,19 @@ final class UnmatchedNames {
     private void add(StackBase<?> stack, String line) {
         stacks.add(stack);
         Options options = stack.options();
-        for (KeyValue allowed : options.values(Common.ALLOW)) {
+        for (KeyValue allowed : options.values(CommonOptions.ALLOW)) {
             if (allowed.key().equals(ChecksBase.NO_EFFECT.id())) {
                 return;
             }
         }
-        for (Setting<KeyValue> registry : options.given(Common.SINGLE_REGISTRY)) {
+        for (Setting<KeyValue> registry : options.given(CommonOptions.SINGLE_REGISTRY)) {
             hosts.putIfAbsent(registry.get().key(), new Call(registry, line));
         }
         Settings settings = new Settings(options);
         Setting<?> monitoring = settings.monitoring();
-        Watcher watcher = settings.watcher();
+        PrometheusSettings watcher = settings.prometheus();
         if (monitoring != null && watcher != null && monitoring.isShared()) {
-            for (String alert : watcher.leftOut()) {
+            for (String alert : watcher.disabledAlerts()) {
                 alerts.putIfAbsent(alert, new Call(monitoring, line));
             }
         }
@@ -73,7 +73,7 @@ final class UnmatchedNames {
         // Each stack is generated again for this, so stop as soon as all hosts are accounted for.
         for (int i = 0; i < stacks.size() && !used.containsAll(hosts.keySet()); i++) {
             StackBase<?> stack = stacks.get(i);
-            Registries registries = new Settings(stack.options()).site().registries();
+            Registries registries = new Settings(stack.options()).target().registries();
             if (!registries.single().isEmpty()) {
                 for (String image :
                         Manifests.images(stack.withoutRegistries().manifests().documents())) {
@@ -98,7 +98,7 @@ final class UnmatchedNames {
         for (int i = 0; i < stacks.size() && !unmatched.isEmpty(); i++) {
             StackBase<?> stack = stacks.get(i);
             Settings settings = new Settings(stack.options());
-            Watcher watcher = settings.watcher();
+            PrometheusSettings watcher = settings.prometheus();
             if (watcher != null) {
                 Monitoring monitoring = Monitored.monitoring(stack, stack.plan(settings), watcher, settings);
                 unmatched.removeIf(monitoring::hasAlert);

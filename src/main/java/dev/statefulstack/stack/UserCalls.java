@@ -20,7 +20,7 @@ final class UserCalls {
 
     private UserCalls(Settings settings) {
         this.settings = settings;
-        made = settings.options().made().toString();
+        made = settings.options().creationSite().toString();
     }
 
     /** The same findings, with the user's call where one decided the value. An object that was edited keeps the edit's line. */
@@ -31,7 +31,7 @@ final class UserCalls {
         UserCalls calls = new UserCalls(settings);
         List<Finding> named = new ArrayList<>(findings.size());
         for (Finding finding : findings) {
-            Setting<?> call = finding.origin().equals(calls.made) ? calls.behind(finding.field()) : null;
+            Setting<?> call = finding.origin().equals(calls.made) ? calls.callForField(finding.field()) : null;
             if (finding.id().equals(SettingRules.SECRET.id())
                     && finding.origin().equals(calls.made)
                     && call == null) {
@@ -48,18 +48,18 @@ final class UserCalls {
         return named;
     }
 
-    private @Nullable Setting<?> behind(String field) {
+    private @Nullable Setting<?> callForField(String field) {
         int env = field.indexOf(ENV);
         if (env >= 0) {
             return variable(field.substring(env + ENV.length()));
         }
         if (field.equals("spec.replicas")) {
-            return settings.options().setting(Common.REPLICAS);
+            return settings.options().setting(CommonOptions.REPLICAS);
         }
         if (field.startsWith("spec.volumeClaimTemplates")) {
-            return settings.options().setting(Common.STORAGE);
+            return settings.options().setting(CommonOptions.STORAGE);
         }
-        return field.endsWith(" image") ? settings.options().setting(Common.IMAGE) : null;
+        return field.endsWith(" image") ? settings.options().setting(CommonOptions.IMAGE) : null;
     }
 
     /** The call that put the {@code $(NAME)} of this message into a computed variable. */

@@ -14,31 +14,31 @@ public final class Probes {
     private Probes() {}
 
     /** A rule for a StatefulSet with several members whose probe matches the pattern. */
-    public static SystemRule wrong(Rule rule, String probe, String question, String what, String fix) {
-        return wrong(rule, server -> server.replicas() > 1, probe, question, what, fix);
+    public static SystemRule unsuitable(Rule rule, String probe, String question, String what, String fix) {
+        return unsuitable(rule, server -> server.replicas() > 1, probe, question, what, fix);
     }
 
     /** A rule for the selected servers whose probe matches the pattern. */
-    public static SystemRule wrong(
+    public static SystemRule unsuitable(
             Rule rule, Predicate<Server> servers, String probe, String question, String what, String fix) {
         Pattern words = Pattern.compile(question, Pattern.DOTALL);
         return new SystemRule(
-                rule, server -> servers.test(server) && asks(server, probe, words) ? probe : "", what, fix);
+                rule, server -> servers.test(server) && matches(server, probe, words) ? probe : "", what, fix);
     }
 
     /** A rule for servers that become ready only together, which deadlocks with {@code OrderedReady}. */
-    public static SystemRule inOrder(Rule rule, Predicate<Server> servers, String question) {
+    public static SystemRule orderedStartDeadlock(Rule rule, Predicate<Server> servers, String question) {
         Pattern words = Pattern.compile(question, Pattern.DOTALL);
         return new SystemRule(
                 rule,
                 server -> server.replicas() < 2 || server.set().isParallel() || !servers.test(server)
                         ? ""
-                        : asks(server, READINESS, words) ? READINESS : asks(server, STARTUP, words) ? STARTUP : "",
+                        : matches(server, READINESS, words) ? READINESS : matches(server, STARTUP, words) ? STARTUP : "",
                 "pods start one at a time, but the probe waits for a leader, whose election needs several pods",
                 "set podManagementPolicy: Parallel; the field is immutable, so this needs a new StatefulSet");
     }
 
-    public static boolean asks(Server server, String probe, Pattern words) {
+    public static boolean matches(Server server, String probe, Pattern words) {
         return words.matcher(server.text(probe, "httpGet", "path")).find()
                 || words.matcher(server.command(probe, "exec", "command")).find();
     }

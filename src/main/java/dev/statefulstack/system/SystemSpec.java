@@ -3,20 +3,20 @@ package dev.statefulstack.system;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.change.Diagnostics;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.change.Recovery;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.RotationVerdicts;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
-import dev.statefulstack.change.SystemRules;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.manifest.ServerFacts;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class SystemSpec implements ServerFacts {
     /** The steps that a system needs around a change, such as scaling or an upgrade. */
     @FunctionalInterface
-    public interface ByHand {
+    public interface Runbook {
         /**
          * Returns the steps, which may be none, or only a fix if the system does not support the change.
          *
@@ -57,7 +57,7 @@ public final class SystemSpec implements ServerFacts {
         Remedy of(StatefulSetPair set);
 
         /** Manual steps as sentences: one before the apply and one after it. */
-        static ByHand of(String before, String after) {
+        static Runbook of(String before, String after) {
             return set -> {
                 Remedy remedy = Remedy.steps();
                 lines(before, set).forEach(line -> remedy.before(line, List.of()));
@@ -80,16 +80,16 @@ public final class SystemSpec implements ServerFacts {
     /**
      * The stack options that {@code init} writes for each environment, such as {@code .memory("8Gi")}.
      */
-    public record Beginning(List<String> staging, List<String> production) {}
+    public record ProjectDefaults(List<String> staging, List<String> production) {}
 
-    private static final Rule BY_HAND = Rule.warning(
+    private static final Rule MANUAL_SCALING = Rule.warning(
             "members-by-hand",
             "Kubernetes only starts and stops pods; the system needs additional steps to add or remove members",
             "the system's documentation");
-    private static final Rule BY_ITSELF =
+    private static final Rule AUTOMATIC_SCALING =
             Rule.info("members-by-itself", "members join and leave automatically", "the system's documentation");
 
-    private static final Rule IN_STEPS = Rule.error(
+    private static final Rule UNSUPPORTED_SCALING = Rule.error(
             "members-not-at-once",
             "the system does not support the new number of members, or cannot reach it in one step",
             "the system's documentation");
@@ -99,17 +99,17 @@ public final class SystemSpec implements ServerFacts {
             "the system needs specific steps for an upgrade or a downgrade",
             "the system's documentation");
 
-    /** Systems with custom {@link SystemRules} use it too. */
+    /** Systems with custom {@link SystemComparison} use it too. */
     public static final Rule VERSION_REFUSED = Rule.error(
             "members-version-refused",
             "the new servers do not start on the data of the old ones, or lose some of it",
             "the system's documentation");
 
-    /** The rules of {@code plan} that all systems without custom {@link SystemRules} share. */
+    /** The rules of {@code plan} that all systems without custom {@link SystemComparison} share. */
     public static final List<Rule> CHANGE_RULES =
-            List.of(BY_HAND, BY_ITSELF, IN_STEPS, Alone.RULE, UPGRADED, VERSION_REFUSED);
+            List.of(MANUAL_SCALING, AUTOMATIC_SCALING, UNSUPPORTED_SCALING, Standalone.RULE, UPGRADED, VERSION_REFUSED);
 
-    private static final ByHand NOTHING = set -> Remedy.steps();
+    private static final Runbook NOTHING = set -> Remedy.steps();
 
     /** The minor version of a floating tag such as {@code 16}, which means the newest release of that major version. */
     private static final int NEWEST = 999;
@@ -117,32 +117,32 @@ public final class SystemSpec implements ServerFacts {
     private final String name;
     private final List<String> images;
     private List<Releases> releases = List.of();
-    private @Nullable Alone alone;
-    private ByHand growing = NOTHING;
-    private ByHand shrinking = NOTHING;
-    private ByHand upgrading = NOTHING;
-    private ByHand downgrading = NOTHING;
+    private @Nullable Standalone standalone;
+    private Runbook scaleUp = NOTHING;
+    private Runbook scaleDown = NOTHING;
+    private Runbook upgrading = NOTHING;
+    private Runbook downgrading = NOTHING;
     private Function<MapNode, List<Credential>> credentials = container -> List.of();
-    private Function<Server, String> alike = server -> "";
-    private Function<Server, @Nullable Health> health = server -> null;
-    private BiFunction<Workload, String, List<Health>> questions = (set, pod) -> List.of();
+    private Function<Server, String> matchingSettings = server -> "";
+    private Function<Server, @Nullable HealthCheck> health = server -> null;
+    private BiFunction<Workload, String, List<HealthCheck>> healthChecks = (set, pod) -> List.of();
     private List<LogMessage> logMessages = List.of();
     private Predicate<Workload> replicated = set -> false;
     private @Nullable Recovery recovery;
     private Function<Workload, String> onceRunning = set -> "";
-    private List<Ending> endings = List.of();
+    private List<FatalMessage> fatalMessages = List.of();
     private List<Integer> ports = List.of();
     private Voters voters = Voters.NONE;
     private Readiness readiness = Readiness.OF_ITSELF;
     private Variables variables = Variables.PLAIN;
     private @Nullable Data data;
     private List<String> identities = List.of();
-    private Beginning beginning = new Beginning(List.of(), List.of());
+    private ProjectDefaults projectDefaults = new ProjectDefaults(List.of(), List.of());
     private List<SystemRule> rules = List.of();
     private List<Rule> changeRules = CHANGE_RULES;
     private BiConsumer<Versions, Verdicts> comparison = (versions, verdicts) -> {};
-    private @Nullable Check ownCheck;
-    private @Nullable SystemRules ownChanges;
+    private @Nullable ManifestCheck customCheck;
+    private @Nullable SystemComparison customChanges;
 
     private SystemSpec(String name, List<String> images) {
         this.name = name;
@@ -162,32 +162,32 @@ public final class SystemSpec implements ServerFacts {
     private SystemSpec with(Consumer<SystemSpec> change) {
         SystemSpec copy = new SystemSpec(name, images);
         copy.releases = releases;
-        copy.alone = alone;
-        copy.growing = growing;
-        copy.shrinking = shrinking;
+        copy.standalone = standalone;
+        copy.scaleUp = scaleUp;
+        copy.scaleDown = scaleDown;
         copy.upgrading = upgrading;
         copy.downgrading = downgrading;
         copy.credentials = credentials;
-        copy.alike = alike;
+        copy.matchingSettings = matchingSettings;
         copy.health = health;
-        copy.questions = questions;
+        copy.healthChecks = healthChecks;
         copy.logMessages = logMessages;
         copy.replicated = replicated;
         copy.recovery = recovery;
         copy.onceRunning = onceRunning;
-        copy.endings = endings;
+        copy.fatalMessages = fatalMessages;
         copy.ports = ports;
         copy.voters = voters;
         copy.readiness = readiness;
         copy.variables = variables;
         copy.data = data;
         copy.identities = identities;
-        copy.beginning = beginning;
+        copy.projectDefaults = projectDefaults;
         copy.rules = rules;
         copy.changeRules = changeRules;
         copy.comparison = comparison;
-        copy.ownCheck = ownCheck;
-        copy.ownChanges = ownChanges;
+        copy.customCheck = customCheck;
+        copy.customChanges = customChanges;
         change.accept(copy);
         return copy;
     }
@@ -200,17 +200,17 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /** Sets the steps for an upgrade to a newer minor or major version, where the {@link #releases} allow it. */
-    public SystemSpec upgrading(ByHand steps) {
+    public SystemSpec upgrading(Runbook steps) {
         return with(copy -> copy.upgrading = steps);
     }
 
     /** Sets the upgrade steps as sentences. */
     public SystemSpec upgrading(String before, String after) {
-        return upgrading(ByHand.of(before, after));
+        return upgrading(Runbook.of(before, after));
     }
 
     /** Sets the steps for a downgrade to an older minor or major version. */
-    public SystemSpec downgrading(ByHand steps) {
+    public SystemSpec downgrading(Runbook steps) {
         return with(copy -> copy.downgrading = steps);
     }
 
@@ -222,13 +222,13 @@ public final class SystemSpec implements ServerFacts {
      * @param joined matches a setting that configures clustering, in the pod template or in a ConfigMap that it refers to
      * @param instead what to do instead of adding pods, in a sentence
      */
-    public SystemSpec alone(String joined, String instead) {
-        return with(copy -> copy.alone = new Alone(Pattern.compile(joined), instead));
+    public SystemSpec standalone(String joined, String instead) {
+        return with(copy -> copy.standalone = new Standalone(Pattern.compile(joined), instead));
     }
 
     /** Sets the steps for scaling up. */
-    public SystemSpec growing(ByHand steps) {
-        return with(copy -> copy.growing = steps);
+    public SystemSpec scaleUp(Runbook steps) {
+        return with(copy -> copy.scaleUp = steps);
     }
 
     /**
@@ -237,23 +237,23 @@ public final class SystemSpec implements ServerFacts {
      * @param before the step before the apply; empty for none
      * @param after the step after the apply; empty for none
      */
-    public SystemSpec growing(String before, String after) {
-        return growing(ByHand.of(before, after));
+    public SystemSpec scaleUp(String before, String after) {
+        return scaleUp(Runbook.of(before, after));
     }
 
     /** Sets the steps for scaling down. */
-    public SystemSpec shrinking(ByHand steps) {
-        return with(copy -> copy.shrinking = steps);
+    public SystemSpec scaleDown(Runbook steps) {
+        return with(copy -> copy.scaleDown = steps);
     }
 
     /** Sets the steps for scaling down as sentences. */
-    public SystemSpec shrinking(String before, String after) {
-        return shrinking(ByHand.of(before, after));
+    public SystemSpec scaleDown(String before, String after) {
+        return scaleDown(Runbook.of(before, after));
     }
 
     /** Sets the settings that must match on all members, such as TLS. For passwords, see {@link #credentials}. */
-    public SystemSpec alike(Function<Server, String> settings) {
-        return with(copy -> copy.alike = settings);
+    public SystemSpec matchingSettings(Function<Server, String> settings) {
+        return with(copy -> copy.matchingSettings = settings);
     }
 
     /** Sets the passwords, keys and certificates that a server may have, and how to rotate them. */
@@ -270,13 +270,13 @@ public final class SystemSpec implements ServerFacts {
     // ---- servers
 
     /** Sets the main health check of a running member. The function returns null if there is none. */
-    public SystemSpec health(Function<Server, @Nullable Health> question) {
+    public SystemSpec health(Function<Server, @Nullable HealthCheck> question) {
         return with(copy -> copy.health = question);
     }
 
     /** Sets further health checks, by StatefulSet and pod name: alarms, free connections, write errors, whether it has data. */
-    public SystemSpec questions(BiFunction<Workload, String, List<Health>> ofPod) {
-        return with(copy -> copy.questions = ofPod);
+    public SystemSpec healthChecks(BiFunction<Workload, String, List<HealthCheck>> ofPod) {
+        return with(copy -> copy.healthChecks = ofPod);
     }
 
     /** Sets the log messages that prove a problem, a full volume, or whether a member has data. They need no {@code --ask-servers}. */
@@ -303,8 +303,8 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /** Sets the fatal log messages that have a single known cause. */
-    public SystemSpec endings(Ending... known) {
-        return with(copy -> copy.endings = List.of(known));
+    public SystemSpec fatalMessages(FatalMessage... known) {
+        return with(copy -> copy.fatalMessages = List.of(known));
     }
 
     /** Sets the ports that a server opens by default, and that manifests rarely declare. */
@@ -351,9 +351,9 @@ public final class SystemSpec implements ServerFacts {
      * @param staging an option for the staging environment; empty for none
      * @param production the options for the production environment
      */
-    public SystemSpec beginning(String staging, String... production) {
+    public SystemSpec projectDefaults(String staging, String... production) {
         return with(copy ->
-                copy.beginning = new Beginning(staging.isEmpty() ? List.of() : List.of(staging), List.of(production)));
+                copy.projectDefaults = new ProjectDefaults(staging.isEmpty() ? List.of() : List.of(staging), List.of(production)));
     }
 
     // ---- rules
@@ -364,16 +364,16 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /** Sets lint rules that need all manifests. */
-    public SystemSpec check(Check own) {
-        return with(copy -> copy.ownCheck = own);
+    public SystemSpec check(ManifestCheck own) {
+        return with(copy -> copy.customCheck = own);
     }
 
     /**
      * Replaces the default rules of {@code plan}. The steps for scaling and upgrades, the settings that must match and the
      * credentials that are set here then have no effect.
      */
-    public SystemSpec changes(SystemRules own) {
-        return with(copy -> copy.ownChanges = own);
+    public SystemSpec changes(SystemComparison own) {
+        return with(copy -> copy.customChanges = own);
     }
 
     /** Adds verdicts to the default ones, and declares the rules that they use. */
@@ -442,7 +442,7 @@ public final class SystemSpec implements ServerFacts {
 
     @Override
     public @Nullable Pattern joined() {
-        return alone == null ? null : alone.joined();
+        return standalone == null ? null : standalone.clusteringSetting();
     }
 
     @Override
@@ -453,19 +453,19 @@ public final class SystemSpec implements ServerFacts {
     /** For {@code doctor}. */
     public Diagnostics diagnostics() {
         return new Diagnostics(
-                changes()::owns, this::allQuestions, endings, logMessages, replicated, recovery, onceRunning);
+                changes()::owns, this::allHealthChecks, fatalMessages, logMessages, replicated, recovery, onceRunning);
     }
 
-    private List<Health> allQuestions(Workload set, String pod) {
+    private List<HealthCheck> allHealthChecks(Workload set, String pod) {
         List<Server> servers = servers(set);
-        Health first = servers.isEmpty() ? null : health.apply(servers.get(0));
-        List<Health> all = new ArrayList<>(first == null ? List.of() : List.of(first));
-        all.addAll(questions.apply(set, pod));
+        HealthCheck first = servers.isEmpty() ? null : health.apply(servers.get(0));
+        List<HealthCheck> all = new ArrayList<>(first == null ? List.of() : List.of(first));
+        all.addAll(healthChecks.apply(set, pod));
         return all;
     }
 
-    public Beginning beginning() {
-        return beginning;
+    public ProjectDefaults projectDefaults() {
+        return projectDefaults;
     }
 
     @Override
@@ -486,11 +486,11 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /** For stacks and {@code lint}. */
-    public Check check() {
-        return new Check() {
+    public ManifestCheck check() {
+        return new ManifestCheck() {
             @Override
             public List<Rule> rules() {
-                return ownCheck == null ? rules.stream().map(SystemRule::rule).toList() : ownCheck.rules();
+                return customCheck == null ? rules.stream().map(SystemRule::rule).toList() : customCheck.rules();
             }
 
             @Override
@@ -500,8 +500,8 @@ public final class SystemSpec implements ServerFacts {
 
             @Override
             public void check(Inventory all) {
-                if (ownCheck != null) {
-                    ownCheck.check(all);
+                if (customCheck != null) {
+                    customCheck.check(all);
                 }
                 if (rules.isEmpty()) {
                     return;
@@ -516,10 +516,10 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /** For {@code plan}. */
-    public SystemRules changes() {
-        return ownChanges != null
-                ? ownChanges
-                : new SystemRules() {
+    public SystemComparison changes() {
+        return customChanges != null
+                ? customChanges
+                : new SystemComparison() {
                     @Override
                     public List<Rule> rules() {
                         return changeRules;
@@ -537,7 +537,7 @@ public final class SystemSpec implements ServerFacts {
 
                     /** The compatibility of data formats is unknown. */
                     @Override
-                    public boolean judgesImages() {
+                    public boolean checksDowngrades() {
                         return false;
                     }
 
@@ -548,22 +548,22 @@ public final class SystemSpec implements ServerFacts {
 
                     @Override
                     public @Nullable ScaleContract scaling(StatefulSetPair set, Versions versions) {
-                        if (alone != null
-                                && alone.isMultiplied(
+                        if (standalone != null
+                                && standalone.isScaledOut(
                                         set, versions.after().in(set.after().namespace()))) {
-                            return new ScaleContract(Effect.AT_RISK, Alone.RULE, "", Remedy.fix(alone.instead()));
+                            return new ScaleContract(Effect.AT_RISK, Standalone.RULE, "", Remedy.fix(standalone.instead()));
                         }
                         boolean more = set.after().replicas() > set.before().replicas();
-                        Remedy remedy = (more ? growing : shrinking).of(set);
+                        Remedy remedy = (more ? scaleUp : scaleDown).of(set);
                         if (remedy == null) {
                             return null;
                         }
                         if (!remedy.fix().isEmpty()) {
-                            return new ScaleContract(Effect.AT_RISK, IN_STEPS, "", remedy);
+                            return new ScaleContract(Effect.AT_RISK, UNSUPPORTED_SCALING, "", remedy);
                         }
                         return new ScaleContract(
                                 remedy.before().isEmpty() ? Effect.IN_PLACE : Effect.AT_RISK,
-                                remedy.hasSteps() ? BY_HAND : BY_ITSELF,
+                                remedy.hasSteps() ? MANUAL_SCALING : AUTOMATIC_SCALING,
                                 "",
                                 remedy);
                     }
@@ -572,13 +572,13 @@ public final class SystemSpec implements ServerFacts {
                     public void check(Versions versions, Verdicts verdicts) {
                         comparison.accept(versions, verdicts);
                         for (StatefulSetPair set : versions.sets()) {
-                            together(set, verdicts);
+                            checkMatchingSettings(set, verdicts);
                             Version was = version(set.before());
                             Version is = version(set.after());
                             if (was == null || is == null || !isKnownStep(was, is)) {
                                 continue;
                             }
-                            String stop = stopBetween(set.after(), was, is);
+                            String stop = versionRefusal(set.after(), was, is);
                             Remedy remedy = !stop.isEmpty()
                                     ? Remedy.fix(stop)
                                     : (is.isBeyond(was) ? upgrading : downgrading).of(set);
@@ -599,12 +599,12 @@ public final class SystemSpec implements ServerFacts {
                 };
     }
 
-    private String stopBetween(Workload set, Version was, Version is) {
+    private String versionRefusal(Workload set, Version was, Version is) {
         for (MapNode container : set.containers()) {
             ImageReference image = runs(container) ? Workload.image(container) : null;
             Releases known = image == null ? null : releases(image.lastSegment());
             if (known != null) {
-                return known.refusal(was, is);
+                return known.unsupportedUpgradeFix(was, is);
             }
         }
         return "";
@@ -615,9 +615,9 @@ public final class SystemSpec implements ServerFacts {
         return was.major() != is.major() || (isMinorSeen && was.minor() != is.minor());
     }
 
-    private void together(StatefulSetPair set, Verdicts verdicts) {
-        String was = common(set.before());
-        String is = common(set.after());
+    private void checkMatchingSettings(StatefulSetPair set, Verdicts verdicts) {
+        String was = matchingSettingsOf(set.before());
+        String is = matchingSettingsOf(set.after());
         if (set.before().replicas() > 1 && !was.isEmpty() && !is.isEmpty() && !was.equals(is)) {
             verdicts.add(
                     Effect.AT_RISK,
@@ -628,9 +628,9 @@ public final class SystemSpec implements ServerFacts {
         }
     }
 
-    private String common(Workload set) {
+    private String matchingSettingsOf(Workload set) {
         StringJoiner settings = new StringJoiner(", ");
-        servers(set).forEach(server -> settings.add(alike.apply(server)));
+        servers(set).forEach(server -> settings.add(matchingSettings.apply(server)));
         return settings.toString();
     }
 

@@ -1,7 +1,7 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.change.Ending;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.FatalMessage;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** The system spec of Valkey and Redis with the official images. */
 public final class Valkey {
     /** The variables of Bitnami's images that configure authentication, TLS and replication. */
-    private static final Pattern OF_BITNAMI = Pattern.compile(
+    private static final Pattern BITNAMI_VARIABLES = Pattern.compile(
             "(REDIS|VALKEY)_(PASSWORD|PASSWORD_FILE|MASTER_HOST|PRIMARY_HOST|REPLICATION_MODE|ACLFILE|TLS_ENABLED)");
 
     private static final SystemRule IGNORED = new SystemRule(
@@ -34,7 +34,7 @@ public final class Valkey {
             "the image ignores this variable",
             "pass the setting as an argument, such as --requirepass $(REDIS_PASSWORD)");
 
-    private static final SystemRule FORGETS = new SystemRule(
+    private static final SystemRule CLUSTER_MODE = new SystemRule(
             Rule.warning(
                     "valkey-cluster-by-address",
                     "in cluster mode, nodes remember each other by IP address: if all pods restart at once, they cannot find"
@@ -56,14 +56,14 @@ public final class Valkey {
             "query Sentinel for the primary first, and start with --replicaof if it is another server. StatefulStack.valkey(name)"
                     + " does so");
 
-    static final Releases VALKEY = Releases.of("valkey/valkey:%s", "valkey", "7.2")
+    static final Releases VALKEY_RELEASES = Releases.of("valkey/valkey:%s", "valkey", "7.2")
             .series("7.2.16", "2029-04-16")
             .series("8.0.13", "2027-09-15")
             .series("8.1.12", "2030-03-31")
             .series("9.0.8", "2028-10-21")
             .series("9.1.4", "");
 
-    static final Releases OF_REDIS = Releases.of("redis:%s", "redis", "7.0")
+    static final Releases REDIS_RELEASES = Releases.of("redis:%s", "redis", "7.0")
             .series("7.0.15", "2024-07-29")
             .series("7.2.17", "2029-12-01")
             .series("7.4.12", "2029-12-01")
@@ -79,7 +79,7 @@ public final class Valkey {
 
     private static SystemSpec spec(String name, String... images) {
         return SystemSpec.of(name, images)
-                .alike(Valkey::security)
+                .matchingSettings(Valkey::security)
                 .credentials(ValkeyCredentials::of)
                 .health(Valkey::health)
                 // The line has no errno: each attempt fills the space that the previous one released.
@@ -88,34 +88,34 @@ public final class Valkey {
                 .replicated(Valkey::isReplicated)
                 // Sentinel promotes the survivor.
                 .recovery(loss -> List.of())
-                .releases(VALKEY, OF_REDIS)
+                .releases(VALKEY_RELEASES, REDIS_RELEASES)
                 .data("/data", "--dir", "dir ")
-                .endings(
+                .fatalMessages(
                         // redis/redis and valkey-io/valkey src/rdb.c, src/rdb.h.
-                        new Ending(
+                        new FatalMessage(
                                 "Can't handle RDB format version",
                                 "a newer server wrote the data, or Redis 7.4 or later did and this is Valkey 8. Roll back to"
                                         + " the old image: this one cannot read the files"),
                         // redis/redis and valkey-io/valkey src/aof.c loadSingleAppendOnlyFile.
-                        new Ending(
+                        new FatalMessage(
                                         "Bad file format reading the append only file|Unexpected end of file reading the append only file",
                                         "the append-only file (AOF) is corrupt. Copy /data to a safe place, start the pod with the command"
                                                 + " sleep infinity, and run redis-check-aof --fix: it discards everything after the damage",
                                         "redis-cli",
                                         "role")
                                 .destructive("Or, as {copy} has the data: delete {pod} and its PVC, and it does a full resync"))
-                .beginning("", ".memory(\"4Gi\")")
-                .shrinking(Valkey::shrink)
+                .projectDefaults("", ".memory(\"4Gi\")")
+                .scaleDown(Valkey::shrink)
                 .upgrading(Valkey::upgrade)
                 .downgrading(set -> Remedy.fix("keep the version: an older server cannot read the files of a newer one"))
-                .rules(IGNORED, FORGETS, SECOND_PRIMARY);
+                .rules(IGNORED, CLUSTER_MODE, SECOND_PRIMARY);
     }
 
     /** The directory of the server's certificate; empty without TLS. */
     private static String tls(Server server) {
         for (SystemSpec system : List.of(SPEC, REDIS)) {
             String folder = ValkeyFiles.tls(system.name());
-            if (Nodes.holds(server.container(), folder)) {
+            if (Nodes.contains(server.container(), folder)) {
                 return folder;
             }
         }
@@ -129,27 +129,27 @@ public final class Valkey {
     }
 
     /** The image's CLI reads the password from REDISCLI_AUTH. */
-    private static Health health(Server server) {
-        boolean isSentinel = Nodes.holds(server.container(), "sentinel");
+    private static HealthCheck health(Server server) {
+        boolean isSentinel = Nodes.contains(server.container(), "sentinel");
         List<String> program =
                 new ArrayList<>(List.of(server.text("image").contains("redis") ? "redis-cli" : "valkey-cli"));
         String tls = tls(server);
         if (!tls.isEmpty()) {
-            program.addAll(List.of("--tls", "--cacert", tls + ValkeyFiles.ISSUER));
+            program.addAll(List.of("--tls", "--cacert", tls + ValkeyFiles.CA_FILE));
         }
         if (isSentinel) {
             program.addAll(List.of("-p", "26379", "info", "sentinel"));
-            return Health.of(server.text("name"), program, "(?m)^master0:", ValkeyHealth::ofSentinel);
+            return HealthCheck.of(server.text("name"), program, "(?m)^master0:", ValkeyHealth::ofSentinel);
         }
         program.add("info");
-        return Health.of(server.text("name"), program, ValkeyHealth.OF_SERVER, ValkeyHealth::ofServer);
+        return HealthCheck.of(server.text("name"), program, ValkeyHealth.OF_SERVER, ValkeyHealth::ofServer);
     }
 
     /** A stack's server is ready only as the primary, or as a fully synced replica. */
     private static boolean isReplicated(Workload set) {
         return set.containers().stream()
-                .anyMatch(container -> Nodes.holds(container, "/etc/valkey/ready.sh")
-                        || Nodes.holds(container, "/etc/redis/ready.sh"));
+                .anyMatch(container -> Nodes.contains(container, "/etc/valkey/ready.sh")
+                        || Nodes.contains(container, "/etc/redis/ready.sh"));
     }
 
     /** Source: valkey-io/valkey issue 645: the RDB formats diverge after Redis 7.2. */
@@ -183,7 +183,7 @@ public final class Valkey {
     private static String ignored(Server server) {
         boolean isStartedByImage =
                 server.container().get("command") == null && server.container().get("args") == null;
-        return isStartedByImage ? server.placeOfAny(OF_BITNAMI.asMatchPredicate()) : "";
+        return isStartedByImage ? server.placeOfAny(BITNAMI_VARIABLES.asMatchPredicate()) : "";
     }
 
     private static String inClusterMode(Server server) {
@@ -200,7 +200,7 @@ public final class Valkey {
         boolean hasSentinel = false;
         for (MapNode container : server.set().containers()) {
             hasSentinel |=
-                    !Nodes.text(container, "name").equals(server.text("name")) && Nodes.holds(container, "sentinel");
+                    !Nodes.text(container, "name").equals(server.text("name")) && Nodes.contains(container, "sentinel");
         }
         return hasSentinel && !words.matches(".*(sentinel|replicaof|slaveof|\\.sh|sh -e?c|\\.conf).*") ? "args" : "";
     }

@@ -46,7 +46,7 @@ final class ValkeyCredentials {
                         .shared(),
                 Credential.of("certificate", read).files(certificate).how(how).certificateFor(ValkeyStack::certificateNames),
                 Credential.of("CA", read)
-                        .files(files(container, "--tls-ca-cert-file", ValkeyFiles.ISSUER))
+                        .files(files(container, "--tls-ca-cert-file", ValkeyFiles.CA_FILE))
                         .how(how)
                         .membersCa());
     }

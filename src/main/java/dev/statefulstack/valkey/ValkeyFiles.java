@@ -21,7 +21,7 @@ final class ValkeyFiles {
     static final int GATE_PORT = 24680;
 
     /** The CA certificate in the TLS directory. */
-    static final String ISSUER = "/ca.crt";
+    static final String CA_FILE = "/ca.crt";
 
     /** The directory of the scripts and the configuration. */
     final String folder;
@@ -77,7 +77,7 @@ final class ValkeyFiles {
 
     /** The CLI's options, with a leading space. */
     String cliOptions() {
-        return hasTls ? " --tls --cacert " + tls() + ISSUER : "";
+        return hasTls ? " --tls --cacert " + tls() + CA_FILE : "";
     }
 
     String library() {
@@ -159,7 +159,7 @@ final class ValkeyFiles {
                 "tls-port " + port,
                 "tls-cert-file " + tls() + "/tls.crt",
                 "tls-key-file " + tls() + "/tls.key",
-                "tls-ca-cert-file " + tls() + ISSUER,
+                "tls-ca-cert-file " + tls() + CA_FILE,
                 "tls-auth-clients no",
                 "tls-replication yes" + (readsNewCertificates ? "\ntls-auto-reload-interval 3600" : ""));
     }
@@ -214,7 +214,7 @@ final class ValkeyFiles {
                         "expected",
                         expected,
                         "tls",
-                        hasTls ? " check-ssl verify required ca-file " + tls() + ISSUER : "",
+                        hasTls ? " check-ssl verify required ca-file " + tls() + CA_FILE : "",
                         "servers",
                         // Spare slots, so that scaling up to nine servers does not change this file.
                         Integer.toString(Math.max(9, settings.replicas())),

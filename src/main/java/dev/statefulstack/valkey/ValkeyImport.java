@@ -28,7 +28,7 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
 
     /** The stack runs Sentinels and exporters in separate pods. */
     @Override
-    protected boolean hasOwn(String container) {
+    protected boolean replacesContainer(String container) {
         return container.matches("sentinel|metrics");
     }
 
@@ -52,9 +52,9 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
             calls.add("withoutDisk");
         }
         secrets(main, calls);
-        common.place(input);
-        besides(input.beside(main.set(), "StatefulSet", name + "-metrics"), "metrics", calls);
-        besides(input.beside(main.set(), "Deployment", name + "-proxy"), "proxy", calls);
+        common.scheduling(input);
+        companionImage(input.inNamespaceOf(main.set(), "StatefulSet", name + "-metrics"), "metrics", calls);
+        companionImage(input.inNamespaceOf(main.set(), "Deployment", name + "-proxy"), "proxy", calls);
         input.replaceRelease(main.set(), main.label("instance"));
         if (main.isBitnami()) {
             calls.note(
@@ -72,7 +72,7 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
         return calls;
     }
 
-    private static void besides(@Nullable Document pods, String option, Calls calls) {
+    private static void companionImage(@Nullable Document pods, String option, Calls calls) {
         if (pods != null) {
             Nodes.maps(pods.root(), "spec", "template", "spec", "containers")
                     .forEach(container -> calls.add(option, Nodes.text(container, "image")));

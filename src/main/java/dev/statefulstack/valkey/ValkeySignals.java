@@ -42,10 +42,10 @@ final class ValkeySignals {
 
     private static final List<Panel> PANELS = List.of(
             Panel.ofPods("Commands", Unit.PER_SECOND, Panel.rate("redis_commands_processed_total{$own}")),
-            Panel.ofPods("Time in commands", Unit.SHARE, Panel.rate("redis_commands_duration_seconds_total{$own}")),
+            Panel.ofPods("Time in commands", Unit.RATIO, Panel.rate("redis_commands_duration_seconds_total{$own}")),
             Panel.ofPods(
                     "Memory used, of maxmemory",
-                    Unit.SHARE,
+                    Unit.RATIO,
                     "redis_memory_used_bytes{$own} / (redis_memory_max_bytes{$own} > 0)"),
             Panel.ofPods("Clients", Unit.NUMBER, "redis_connected_clients{$own}"),
             Panel.ofPods("Replicas", Unit.NUMBER, "redis_connected_slaves{$own}"),

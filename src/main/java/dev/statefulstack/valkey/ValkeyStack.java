@@ -17,7 +17,7 @@ import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Role;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
@@ -48,7 +48,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     static final Option<KeyValue> CONFIG = Option.of("config");
 
     /** The Redis series with the longest upstream support. */
-    private static final String REDIS_IMAGE = Valkey.OF_REDIS.defaultImage();
+    private static final String REDIS_IMAGE = Valkey.REDIS_RELEASES.defaultImage();
 
     private static final String SH = "sh";
 
@@ -68,7 +68,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
 
     /** Creates a Valkey stack named {@code name}, which is also the name of its StatefulSet and Sentinel's master name. */
     public static ValkeyStack named(String name) {
-        return new ValkeyStack(Valkey.SPEC, options(name, Valkey.VALKEY.defaultImage(), "10Gi", "500m", "1Gi"));
+        return new ValkeyStack(Valkey.SPEC, options(name, Valkey.VALKEY_RELEASES.defaultImage(), "10Gi", "500m", "1Gi"));
     }
 
     /** Creates the same stack with the Redis image. Labels, ports and files are named after Redis. */
@@ -192,31 +192,31 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(ValkeyChecks.class, SettingRules.class));
+        rules.addAll(Rule.in(ValkeyValidator.class, SettingRules.class));
         return rules;
     }
 
     @Override
     protected void check(Settings settings, Report report) {
         super.check(settings, report);
-        new ValkeyChecks(settings, report).run();
+        new ValkeyValidator(settings, report).run();
     }
 
     /** Source: release notes of Redis 7.0, shutdown-on-sigterm. */
     @Override
-    protected Version oldest() {
+    protected Version oldestVersion() {
         return Version.of(7, 0, 0);
     }
 
     /** Returns false: only Sentinels vote, and there are always three. */
     @Override
-    protected boolean votes() {
+    protected boolean hasQuorum() {
         return false;
     }
 
     @Override
-    protected Role role(Settings settings) {
-        return Role.component("server");
+    protected PodRole role(Settings settings) {
+        return PodRole.component("server");
     }
 
     private ValkeyFiles files(Settings settings) {
@@ -259,7 +259,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
                     .readiness(ping)
                     .liveness(ping.failures(6));
         }
-        return watched(server, settings)
+        return withSentinelSupport(server, settings)
                 .file(files.path("start.sh"), files.start())
                 .port("bootstrap-gate", ValkeyFiles.GATE_PORT, Port.Role.PEER)
                 .file(files.path("gate.sh"), files.gate())
@@ -280,7 +280,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     }
 
     /** What a Sentinel needs, and a pod that queries Sentinels. */
-    private CustomStack watched(CustomStack pod, Settings settings) {
+    private CustomStack withSentinelSupport(CustomStack pod, Settings settings) {
         ValkeyFiles files = files(settings);
         return pod.env("SELF", Peers.self("{host}"))
                 // Sentinel blocks while it waits for DNS.
@@ -323,7 +323,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         ValkeyFiles files = files(settings);
         // Not a TCP probe: with TLS, a server logs an error for each connection without a handshake.
         Probe pong = Probe.exec(SH, "-c", ". " + files.path("lib.sh") + "; [ \"$(ask 127.0.0.1 26379 ping)\" = PONG ]");
-        CustomStack sentinel = watched(common(besides(settings, "sentinel"), settings), settings)
+        CustomStack sentinel = withSentinelSupport(common(componentStack(settings, "sentinel"), settings), settings)
                 .replicas(ValkeyFiles.SENTINELS)
                 .cpu("100m")
                 .memory("64Mi")
@@ -340,7 +340,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     }
 
     private CustomStack proxies(String image, Settings settings) {
-        return common(besides(settings, "proxy"), settings)
+        return common(componentStack(settings, "proxy"), settings)
                 .image(image)
                 .user(99)
                 .replicas(2)
@@ -359,7 +359,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
     private CustomStack exporters(String image, Settings settings) {
         boolean hasTls = settings.options().find(TLS) != null;
         String server = settings.dns().member(settings.name() + "-$(ORDINAL)", Identity.headless(settings.name()));
-        CustomStack exporter = besides(settings, "metrics")
+        CustomStack exporter = componentStack(settings, "metrics")
                 .image(image)
                 .user(59000)
                 .readOnlyRoot()
@@ -373,7 +373,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
         String folder = files(settings).tls();
         return hasTls
                 ? exporter.secretFolder(folder, settings.options().get(TLS).secret())
-                        .env("REDIS_EXPORTER_TLS_CA_CERT_FILE", folder + ValkeyFiles.ISSUER)
+                        .env("REDIS_EXPORTER_TLS_CA_CERT_FILE", folder + ValkeyFiles.CA_FILE)
                 : exporter;
     }
 

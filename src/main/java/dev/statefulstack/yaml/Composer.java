@@ -45,12 +45,12 @@ final class Composer {
     private record Anchor(@Nullable Node node, int weight) {}
 
     /** Aborts the document; {@link YamlReader} catches it. */
-    static final class Refusal extends Exception {
+    static final class ParseFailure extends Exception {
         private static final long serialVersionUID = 1;
 
         private final transient YamlProblem problem;
 
-        Refusal(YamlProblem problem) {
+        ParseFailure(YamlProblem problem) {
             super(problem.what(), null, false, false);
             this.problem = problem;
         }
@@ -65,13 +65,13 @@ final class Composer {
         options.setCodePointLimit(Integer.MAX_VALUE);
         this.chunk = chunk;
         this.limits = limits;
-        this.parser = new ParserImpl(new WholeText(text), options);
+        this.parser = new ParserImpl(new InMemoryReader(text), options);
         this.problems = problems;
     }
 
     /** The first document of the chunk, or null for an empty one. What follows an end mark is ignored, as kubectl does. */
     @Nullable
-    Node compose() throws Refusal {
+    Node compose() throws ParseFailure {
         parser.getEvent();
         if (parser.checkEvent(Event.ID.StreamEnd)) {
             return null;
@@ -83,11 +83,11 @@ final class Composer {
         return root;
     }
 
-    private Node node(int depth) throws Refusal {
+    private Node node(int depth) throws ParseFailure {
         Event event = parser.getEvent();
         Position position = position(event.getStartMark());
         if (depth > Limits.DEPTH) {
-            throw refusal(
+            throw failure(
                     YamlProblem.Kind.LIMIT,
                     position,
                     "maps and lists are nested more than " + Limits.DEPTH + " levels deep",
@@ -116,10 +116,10 @@ final class Composer {
         return node;
     }
 
-    private Node alias(String name, Position position) throws Refusal {
+    private Node alias(String name, Position position) throws ParseFailure {
         Anchor anchor = anchors.get(name);
         if (anchor == null || anchor.node() == null) {
-            throw refusal(
+            throw failure(
                     YamlProblem.Kind.SYNTAX,
                     position,
                     anchor == null ? "there is no anchor &" + name : "the anchor &" + name + " contains an alias of itself",
@@ -129,7 +129,7 @@ final class Composer {
         return anchor.node();
     }
 
-    private ListNode list(Position position, int depth) throws Refusal {
+    private ListNode list(Position position, int depth) throws ParseFailure {
         List<Node> items = new ArrayList<>();
         while (!parser.checkEvent(Event.ID.SequenceEnd)) {
             items.add(node(depth + 1));
@@ -138,7 +138,7 @@ final class Composer {
         return new ListNode(items, position);
     }
 
-    private MapNode map(Position position, int depth) throws Refusal {
+    private MapNode map(Position position, int depth) throws ParseFailure {
         Entries entries = new Entries();
         while (!parser.checkEvent(Event.ID.MappingEnd)) {
             Event event = parser.peekEvent();
@@ -167,7 +167,7 @@ final class Composer {
     }
 
     /** Kubernetes' parser merges at the position of {@code <<}: later keys override merged ones, which override earlier ones. */
-    private void merge(Node value, Position position, Entries entries) throws Refusal {
+    private void merge(Node value, Position position, Entries entries) throws ParseFailure {
         if (value instanceof MapNode map) {
             for (MapNode.Entry entry : map.entries()) {
                 entries.put(entry.key(), entry.value());
@@ -178,7 +178,7 @@ final class Composer {
                 merge(list.items().get(i), position, entries);
             }
         } else {
-            throw refusal(
+            throw failure(
                     YamlProblem.Kind.SYNTAX,
                     position,
                     "the value that << merges is not a map",
@@ -196,9 +196,9 @@ final class Composer {
     }
 
     /** JSON's keys are strings: {@code on} becomes {@code "true"}. */
-    private ScalarNode key(Node key) throws Refusal {
+    private ScalarNode key(Node key) throws ParseFailure {
         if (!(key instanceof ScalarNode scalar) || scalar.kind() == Kind.NULL) {
-            throw refusal(
+            throw failure(
                     YamlProblem.Kind.SYNTAX,
                     key.position(),
                     key instanceof ScalarNode ? "a key is null" : "a key is a map or a list",
@@ -207,23 +207,23 @@ final class Composer {
         return new ScalarNode(Kind.STRING, scalar.text(), scalar.position(), scalar.spelling());
     }
 
-    private ScalarNode scalar(ScalarEvent event, Position position) throws Refusal {
+    private ScalarNode scalar(ScalarEvent event, Position position) throws ParseFailure {
         String text = Leniency.read(event.getValue());
         if (hasTabAsIndentation(event)) {
-            throw refusal(
+            throw failure(
                     YamlProblem.Kind.SYNTAX,
                     position,
                     "the first line of this block scalar begins with a tab, so its indentation is unknown",
                     "add an indentation indicator, such as |2");
         }
         String tag = event.getTag();
-        boolean resolved = tag == null ? event.isPlain() : isOfYaml(tag) && !tag.equals(YAML_TAG + "str");
+        boolean resolved = tag == null ? event.isPlain() : isStandardTag(tag) && !tag.equals(YAML_TAG + "str");
         int indent = event.getScalarStyle() == DumperOptions.ScalarStyle.LITERAL ? indent(event) : 0;
         ScalarNode scalar = resolved
                 ? KubernetesScalars.read(text, position)
                 : new ScalarNode(Kind.STRING, text, position, text, indent);
         if (KubernetesScalars.isOutsideOfJson(scalar)) {
-            throw refusal(
+            throw failure(
                     YamlProblem.Kind.SYNTAX,
                     position,
                     "'" + text + "' is a number that JSON cannot represent",
@@ -278,7 +278,7 @@ final class Composer {
     }
 
     /** A scalar with any other tag is a string. */
-    private static boolean isOfYaml(String tag) {
+    private static boolean isStandardTag(String tag) {
         return switch (tag) {
             case YAML_TAG + "int", YAML_TAG + "float", YAML_TAG + "bool", YAML_TAG + "null" -> true;
             default -> false;
@@ -289,8 +289,8 @@ final class Composer {
         return chunk.position(mark.getLine(), mark.getColumn());
     }
 
-    private static Refusal refusal(YamlProblem.Kind kind, Position position, String what, String fix) {
-        return new Refusal(new YamlProblem(kind, position, what, fix));
+    private static ParseFailure failure(YamlProblem.Kind kind, Position position, String what, String fix) {
+        return new ParseFailure(new YamlProblem(kind, position, what, fix));
     }
 
     /** Entries in order; a duplicate key replaces the earlier entry in place. */

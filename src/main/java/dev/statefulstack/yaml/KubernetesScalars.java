@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * goyaml.v2/resolve.go; dates stay strings, base 60 is not supported, and underscores in numbers are ignored.
  */
 final class KubernetesScalars {
-    private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
-    private static final BigInteger MOST = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
+    private static final BigInteger MIN_INTEGER = BigInteger.valueOf(Long.MIN_VALUE);
+    private static final BigInteger MAX_INTEGER = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
     /** More digits than any float has. A longer scalar is not a number, and would be slow to convert. */
     private static final int LONGEST_NUMBER = 400;
@@ -66,7 +66,7 @@ final class KubernetesScalars {
         }
         String text = first == '.' ? plain : plain.replace("_", "");
         BigInteger integer = first == '.' ? null : integer(text);
-        if (integer != null && integer.compareTo(LEAST) >= 0 && integer.compareTo(MOST) <= 0) {
+        if (integer != null && integer.compareTo(MIN_INTEGER) >= 0 && integer.compareTo(MAX_INTEGER) <= 0) {
             return new ScalarNode(Kind.INTEGER, integer.toString(), position, plain);
         }
         return isDecimal(text) ? decimal(Double.parseDouble(text), plain, position) : null;

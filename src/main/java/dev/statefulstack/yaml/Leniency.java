@@ -23,7 +23,7 @@ final class Leniency {
     private Leniency() {}
 
     /** Repairs the text where SnakeYAML stopped; returns false if Kubernetes' parser rejects it too. */
-    static boolean mend(StringBuilder text, int at) {
+    static boolean repair(StringBuilder text, int at) {
         if (at <= 0 || at >= text.length()) {
             return false;
         }

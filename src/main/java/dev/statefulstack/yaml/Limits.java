@@ -34,16 +34,16 @@ final class Limits {
         nodes = before;
     }
 
-    void add(Position position) throws Composer.Refusal {
+    void add(Position position) throws Composer.ParseFailure {
         if (nodes >= NODES) {
-            throw refusal(position, "the file holds more than " + NODES + " values", "split the file");
+            throw failure(position, "the file holds more than " + NODES + " values", "split the file");
         }
         nodes++;
     }
 
-    void addAliased(int more, Position position) throws Composer.Refusal {
+    void addAliased(int more, Position position) throws Composer.ParseFailure {
         if (more > Math.min(ALIASED - aliased, NODES - nodes)) {
-            throw refusal(
+            throw failure(
                     position,
                     "the file's aliases expand to more than " + ALIASED + " values",
                     "split the file, or replace the aliases with their values");
@@ -52,7 +52,7 @@ final class Limits {
         aliased += more;
     }
 
-    private static Composer.Refusal refusal(Position position, String what, String fix) {
-        return new Composer.Refusal(new YamlProblem(YamlProblem.Kind.LIMIT, position, what, fix));
+    private static Composer.ParseFailure failure(Position position, String what, String fix) {
+        return new Composer.ParseFailure(new YamlProblem(YamlProblem.Kind.LIMIT, position, what, fix));
     }
 }

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
  *
  * @param name as the user named it, for positions
  * @param bytes the content, truncated one byte after the size limit
- * @param asked whether the user named this file explicitly, as opposed to a folder or pattern that matches it
+ * @param explicit whether the user named this file explicitly, as opposed to a folder or pattern that matches it
  */
 @SuppressWarnings("ArrayRecordComponent") // sources are never compared
-public record Source(String name, byte[] bytes, boolean asked) {
+public record Source(String name, byte[] bytes, boolean explicit) {
     private static final Pattern KIND = Pattern.compile("apiVersion[\"']?[ \\t]*:|(?m)^[ \\t{\"]*kind\"?[ \\t]*:");
 
     /** Configuration files of tools declare a schema, and may mention manifests. */
@@ -19,7 +19,7 @@ public record Source(String name, byte[] bytes, boolean asked) {
 
     /** Whether it was named explicitly or looks like a manifest. Other files in a folder may not be YAML at all. */
     public boolean isMeantAsManifest() {
-        String text = asked ? "" : FileText.of(bytes).text();
+        String text = explicit ? "" : FileText.of(bytes).text();
         return text.isEmpty() || (KIND.matcher(text).find() && !text.contains(SCHEMA));
     }
 }

@@ -46,7 +46,7 @@ public final class Sources {
 
     public void stream(String name, InputStream in) {
         try {
-            add(name, in.readNBytes(YamlReader.mostBytes() + 1));
+            add(name, in.readNBytes(YamlReader.maxBytes() + 1));
         } catch (IOException e) {
             failures.add(name + ": " + reason(e));
         }
@@ -167,7 +167,7 @@ public final class Sources {
             return;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            sources.add(new Source(name, in.readNBytes(YamlReader.mostBytes() + 1), asked));
+            sources.add(new Source(name, in.readNBytes(YamlReader.maxBytes() + 1), asked));
         } catch (IOException e) {
             failures.add(name + ": " + reason(e));
         }

@@ -58,7 +58,7 @@ public final class StrictJson {
     }
 
     /** Whether kubectl treats the text as JSON. A template may also begin with a brace. */
-    static boolean isMeant(String text) {
+    static boolean isJsonToKubectl(String text) {
         int start = 0;
         while (start < text.length() && Character.isWhitespace(text.charAt(start))) {
             start++;

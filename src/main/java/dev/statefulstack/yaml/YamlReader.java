@@ -55,9 +55,9 @@ public final class YamlReader {
      *
      * @param file its name, for positions
      */
-    public static YamlText read(String file, byte[] bytes) {
+    public static ParsedFile read(String file, byte[] bytes) {
         if (bytes.length > Limits.BYTES) {
-            return refused(file);
+            return tooLarge(file);
         }
         FileText read = FileText.of(bytes);
         YamlReader reader = new YamlReader(file, read.text());
@@ -66,7 +66,7 @@ public final class YamlReader {
         }
         reader.problems.add(new YamlProblem(
                 YamlProblem.Kind.ENCODING,
-                new Chunk(file, read.text(), 1).positionOf(read.legible()),
+                new Chunk(file, read.text(), 1).positionOf(read.validLength()),
                 read.fault(),
                 read.fix()));
         return reader.result();
@@ -77,17 +77,17 @@ public final class YamlReader {
      *
      * @param file where it comes from, for positions
      */
-    public static YamlText read(String file, String text) {
-        return text.length() > Limits.BYTES ? refused(file) : new YamlReader(file, text).read();
+    public static ParsedFile read(String file, String text) {
+        return text.length() > Limits.BYTES ? tooLarge(file) : new YamlReader(file, text).read();
     }
 
     /** The maximum file size, so that callers need not read more. */
-    public static int mostBytes() {
+    public static int maxBytes() {
         return Limits.BYTES;
     }
 
-    private static YamlText refused(String file) {
-        return new YamlText(
+    private static ParsedFile tooLarge(String file) {
+        return new ParsedFile(
                 List.of(),
                 List.of(new YamlProblem(
                         YamlProblem.Kind.LIMIT,
@@ -96,15 +96,15 @@ public final class YamlReader {
                         "split it; to export a cluster, get one namespace at a time")));
     }
 
-    private YamlText result() {
+    private ParsedFile result() {
         // The parser's messages quote what it stopped at, which may be a password without quotes.
         Redactor redactor = Redactor.ofText(text);
         problems.replaceAll(problem -> new YamlProblem(
                 problem.kind(), problem.position(), redactor.message(problem.what()), redactor.message(problem.fix())));
-        return new YamlText(documents, problems);
+        return new ParsedFile(documents, problems);
     }
 
-    private YamlText read() {
+    private ParsedFile read() {
         int start = text.startsWith("\uFEFF") ? 1 : 0;
         int hidden = text.indexOf("\r" + SEPARATOR);
         if (hidden >= 0) {
@@ -153,7 +153,7 @@ public final class YamlReader {
     /** Parses the text between two separators; returns false if the rest of the file must be skipped. */
     private boolean chunks(String content, int line) {
         Chunk chunk = new Chunk(file, content, line);
-        if (line > 1 || !StrictJson.isMeant(text)) {
+        if (line > 1 || !StrictJson.isJsonToKubectl(text)) {
             return chunk(chunk);
         }
         int known = problems.size();
@@ -243,7 +243,7 @@ public final class YamlReader {
 
     /** Adds the document, or returns why it cannot be parsed. */
     private @Nullable YamlProblem compose(Chunk chunk, List<YamlProblem> found) {
-        YamlProblem control = Cause.controlCharacter(chunk);
+        YamlProblem control = SyntaxErrors.controlCharacter(chunk);
         if (control != null) {
             return control;
         }
@@ -260,7 +260,7 @@ public final class YamlReader {
             if (root instanceof MapNode map) {
                 documents.add(new YamlDocument(map, chunk.template()));
             } else if (root != null && !isNull(root)) {
-                YamlProblem accident = Cause.accident(chunk, root.position().line() - chunk.line());
+                YamlProblem accident = SyntaxErrors.accident(chunk, root.position().line() - chunk.line());
                 return accident != null
                         ? accident
                         : new YamlProblem(
@@ -272,10 +272,10 @@ public final class YamlReader {
                                 "write one manifest in each document, with --- between them; 'kind: List' holds several");
             }
             return null;
-        } catch (Composer.Refusal e) {
+        } catch (Composer.ParseFailure e) {
             return e.problem();
         } catch (MarkedYAMLException e) {
-            return Cause.of(chunk, e);
+            return SyntaxErrors.of(chunk, e);
         } catch (NumberFormatException e) {
             // SnakeYAML parses the digits of an escape without validating them: "\x".
             return new YamlProblem(
@@ -285,12 +285,12 @@ public final class YamlReader {
                     "write \\xNN, \\uNNNN or \\UNNNNNNNN, or double the backslash");
         } catch (YAMLException e) {
             return new YamlProblem(
-                    YamlProblem.Kind.SYNTAX, chunk.position(0, 0), String.valueOf(e.getMessage()), Cause.MEND);
+                    YamlProblem.Kind.SYNTAX, chunk.position(0, 0), String.valueOf(e.getMessage()), SyntaxErrors.GENERIC_FIX);
         }
     }
 
     /** Kubernetes' parser accepts some input that SnakeYAML rejects, such as tabs between tokens. */
-    private @Nullable Node compose(Chunk chunk, String content, List<YamlProblem> found) throws Composer.Refusal {
+    private @Nullable Node compose(Chunk chunk, String content, List<YamlProblem> found) throws Composer.ParseFailure {
         StringBuilder text = new StringBuilder(content);
         int known = found.size();
         int nodes = limits.nodes();
@@ -304,7 +304,7 @@ public final class YamlReader {
                                 || reread > TABS * WITH_TABS
                         ? -1
                         : text.offsetByCodePoints(0, e.getProblemMark().getIndex());
-                if (!Leniency.mend(text, at)) {
+                if (!Leniency.repair(text, at)) {
                     throw e;
                 }
                 found.subList(known, found.size()).clear();

@@ -1,9 +1,9 @@
 package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.change.Actions;
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
@@ -28,8 +28,8 @@ public final class ZooKeeper {
 
     public static final SystemSpec SPEC = SystemSpec.of("zookeeper")
             // Tested on ZooKeeper 3.9.4: 1 -> 3 lost all data, 1 -> 2 -> 3 kept it.
-            .growing(ZooKeeper::scale)
-            .shrinking(ZooKeeper::scale)
+            .scaleUp(ZooKeeper::scale)
+            .scaleDown(ZooKeeper::scale)
             // zookeeper.apache.org, news: the end of life of 3.5, 3.6 and 3.7. A downgrade needs no steps: 3.8.4 reads the
             // data of 3.9.4 (tested).
             .upgrading(ZooKeeper::upgrade)
@@ -46,15 +46,15 @@ public final class ZooKeeper {
                     List.of("zookeeper", "cp-zookeeper"),
                     false))
             .readiness(new ServerFacts.Readiness(List.of("zkServer.sh status"), ""))
-            .endings(
+            .fatalMessages(
                     // apache/zookeeper QuorumPeerConfig.checkValidity.
-                    new Ending(
+                    new FatalMessage(
                             "myid file is missing",
                             "the dataDir of zoo.cfg has no myid file. The image writes that file to"
                                     + " ZOO_DATA_DIR (/data), with the number in ZOO_MY_ID: set dataDir=/data, and"
                                     + " ZOO_MY_ID to the pod's ordinal + 1"),
                     // apache/zookeeper FileTxnSnapLog.restore.
-                    new Ending(
+                    new FatalMessage(
                                     "No snapshot found, but there are log entries. Something is broken",
                                     "the snapshots in /data are gone: /data and /datalog both need a volume. After an"
                                             + " upgrade from 3.4: start once with JVMFLAGS=-Dzookeeper.snapshot.trust.empty=true",
@@ -101,7 +101,7 @@ public final class ZooKeeper {
         int was = set.before().replicas();
         int is = set.after().replicas();
         // A single server refuses reconfig.
-        if (was > 1 && (now.isUnseen(EXTRA) || now.env(EXTRA).contains("reconfigEnabled=true"))) {
+        if (was > 1 && (now.mayBeSetElsewhere(EXTRA) || now.env(EXTRA).contains("reconfigEnabled=true"))) {
             return Remedy.steps()
                     .before(
                             "Change the ensemble with reconfig in zkCli.sh. The dynamicConfigFile must be on the PVC.",
@@ -116,7 +116,7 @@ public final class ZooKeeper {
                     + "; continue when all pods are ready. Otherwise, empty servers can form a quorum, and all data is"
                     + " lost");
         }
-        if (is > was && is % 2 == 0 && set.after().isParallel() && Probes.asks(now, Probes.READINESS, HAS_LEADER)) {
+        if (is > was && is % 2 == 0 && set.after().isParallel() && Probes.matches(now, Probes.READINESS, HAS_LEADER)) {
             // Tested on ZooKeeper 3.9.7: two of three kept the old server list, and the other two never joined them.
             return Remedy.steps()
                     .before(
@@ -143,8 +143,8 @@ public final class ZooKeeper {
     }
 
     /** A server without a quorum reports that it is not currently serving requests (tested on 3.9.4). */
-    private static Health health(Server server) {
-        return new Health(
+    private static HealthCheck health(Server server) {
+        return new HealthCheck(
                 server.text("name"),
                 List.of("sh", "-c", "echo srvr | nc localhost 2181"),
                 "Mode: |not currently serving",
@@ -161,12 +161,12 @@ public final class ZooKeeper {
 
     private static boolean losesLog(Server server) {
         String directory = server.variable(LOG) == null ? "/datalog" : server.env(LOG);
-        return isOfEnsemble(server) && !server.isUnseen(LOG) && !server.keeps(directory);
+        return isOfEnsemble(server) && !server.mayBeSetElsewhere(LOG) && !server.isOnPersistentVolume(directory);
     }
 
     private static boolean bindsToName(Server server) {
         return isOfEnsemble(server)
-                && !server.isUnseen(EXTRA)
+                && !server.mayBeSetElsewhere(EXTRA)
                 && !server.env(EXTRA).contains("quorumListenOnAllIPs=true");
     }
 }

@@ -15,17 +15,17 @@ public final class ZooKeeperImport extends ImportBase<ZooKeeperStack> {
                 same("ZOO_INIT_LIMIT", "5"),
                 same("ZOO_SYNC_LIMIT", "2"),
                 same("ZOO_MAX_CLIENT_CNXNS", "60"),
-                Word.env("ZOO_HEAP_SIZE", "ZK_SERVER_HEAP").inChart("1024"),
+                OptionMapping.env("ZOO_HEAP_SIZE", "ZK_SERVER_HEAP").inChart("1024"),
                 extra("ZOO_MAX_SESSION_TIMEOUT", "40000"),
                 extra("ZOO_SNAPCOUNT", "100000"));
     }
 
-    private static Word same(String variable, String inChart) {
-        return Word.env(variable, variable).inChart(inChart);
+    private static OptionMapping same(String variable, String inChart) {
+        return OptionMapping.env(variable, variable).inChart(inChart);
     }
 
-    private static Word extra(String variable, String inChart) {
-        return new Word(
+    private static OptionMapping extra(String variable, String inChart) {
+        return new OptionMapping(
                 variable,
                 inChart,
                 (member, calls, value) -> calls.note(variable + "=" + value

@@ -16,7 +16,7 @@ final class ZooKeeperSignals {
                             "count(up{$own} == 1)\nunless on () synced_followers{$own}",
                             "The ZooKeeper ensemble has no leader.",
                             "Clients can neither read nor write. A majority of the servers must be running.")
-                    .exceptIfUnread(),
+                    .exceptIfScrapeFails(),
             Alert.warning(
                             "FollowersBehind",
                             5,

@@ -70,7 +70,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> {
         // are separated later.
         String logs = taken ? "/data/data" : "/data/log";
         // Only the image's default user can write to /conf. Source: 31z4/zookeeper-docker 3.9.4/Dockerfile.
-        boolean otherUser = taken || settings.site().givesUsers();
+        boolean otherUser = taken || settings.target().assignsUserIds();
         String before = otherUser ? "cp -R /conf /tmp; " : "";
         CustomStack described = members.user(settings.user(1000))
                 .data("/data")

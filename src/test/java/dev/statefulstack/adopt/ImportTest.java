@@ -197,7 +197,7 @@ class ImportTest {
     }
 
     @Test
-    void cassandraKeepsWhatItsDisksSay() {
+    void cassandraKeepsTheIdentityStoredOnItsDisks() {
         String image = "bitnami/cassandra:5.0.5";
         String names = "CASSANDRA_CLUSTER_NAME=orders";
         String center = "CASSANDRA_DATACENTER=west";

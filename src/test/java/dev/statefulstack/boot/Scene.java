@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.Diagnostics;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.manifest.Workload;
 import java.util.Set;
@@ -86,7 +86,7 @@ final class Scene {
                 if (!workload.name().equals(set) || !system.owns().test(workload)) {
                     continue;
                 }
-                for (Health health : system.questions().apply(workload, workload.firstPod())) {
+                for (HealthCheck health : system.healthChecks().apply(workload, workload.firstPod())) {
                     String answer = cluster.pod(workload.firstPod()).execute(health.container(), health.program());
                     assertThat(answer).containsPattern(health.answer());
                     assertThat(health.problem().apply(answer)).as(answer).isEmpty();

@@ -571,7 +571,7 @@ class CassandraBadInputTest {
     }
 
     @Test
-    void twoSetsOfOneClusterMayStandSideBySide() {
+    void oneClusterMayHaveTwoStatefulSets() {
         assertThat(RACKS.allow("cassandra-racks-roll-together", "we roll by hand")
                         .findings())
                 .isEmpty();

@@ -79,7 +79,7 @@ class CassandraPeersTest {
     }
 
     @Test
-    void externalSeedsFollowTheOwn() {
+    void externalSeedsFollowTheStacksSeeds() {
         assertThat(seeds(THREE.withoutNetworkPolicy().externalSeeds("west-0.example.com", "10.20.0.7:7100")))
                 .isEqualTo(POD_0 + "," + POD_1 + ",west-0.example.com,10.20.0.7:7100");
     }
@@ -111,7 +111,7 @@ class CassandraPeersTest {
     }
 
     @Test
-    void aDataCentreHasOneBudgetOverItsRacks() {
+    void aDatacenterHasOnePodDisruptionBudgetForAllRacks() {
         List<PodDisruptionBudget> budgets = all(TWO_CENTERS, PodDisruptionBudget.class);
         assertThat(budgets.stream().map(budget -> budget.getMetadata().getName()))
                 .containsExactly("cassandra-dc1", "cassandra-dc2");
@@ -156,7 +156,7 @@ class CassandraPeersTest {
     }
 
     @Test
-    void whatIsLeftOverGoesToTheFirstRacks() {
+    void theFirstRacksGetTheRemainder() {
         assertThat(sets(RACKS.replicas(5)))
                 .containsExactly(
                         "cassandra-dc1-r1 2 cassandra-dc1-headless",
@@ -178,7 +178,7 @@ class CassandraPeersTest {
     }
 
     @Test
-    void driversAreToldTheirDataCentresService() {
+    void theContactPointIsTheDatacentersService() {
         assertThat(THREE.contactPoint()).isEqualTo("cassandra.production.svc.cluster.local:9042");
         assertThat(TWO_CENTERS.contactPoint()).isEqualTo("cassandra-dc1.production.svc.cluster.local:9042");
         assertThat(TWO_CENTERS.contactPoint("dc2")).isEqualTo("cassandra-dc2.production.svc.cluster.local:9042");

@@ -26,7 +26,7 @@ class CassandraValuesTest {
     }
 
     @Test
-    void aHeapOfOnesOwnLeavesDirectMemoryAsItIs() {
+    void aCustomHeapDoesNotChangeDirectMemory() {
         assertThat(env(GOOD.heap("3Gi")))
                 .containsEntry("MAX_HEAP_SIZE", "3072M")
                 .containsEntry("MAX_DIRECT_MEMORY_SIZE", "2048M");
@@ -44,7 +44,7 @@ class CassandraValuesTest {
 
     /** A node that had the tables once does not start without them, so they stay where repairs are switched off. */
     @Test
-    void onlyVersionsThatRepairThemselvesAreToldTo() {
+    void autoRepairIsEnabledOnlyWhereSupported() {
         CassandraStack without = GOOD.withoutRepairs();
         assertThat(GOOD.yaml()).contains("min_repair_interval: 5d");
         assertThat(without.yaml()).doesNotContain("repair_interval");
@@ -90,14 +90,14 @@ class CassandraValuesTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "Test Cluster", "012", "true", "a,b", "west:1", "x_y.z-1"})
     void whatTheEntrypointLeavesAloneIsSafe(String text) {
-        assertThat(Safe.isText(text)).isTrue();
+        assertThat(SedSafety.isText(text)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", " a", "a ", "a/b", "a&b", "prod #1", "a: b", "a:", "-a", "a\nb", "\u00e9", "a'b", "$(X)"})
     void whatItWouldBreakIsNot(String text) {
-        assertThat(Safe.isText(text)).isFalse();
+        assertThat(SedSafety.isText(text)).isFalse();
     }
 
     private static Map<String, String> env(CassandraStack stack) {

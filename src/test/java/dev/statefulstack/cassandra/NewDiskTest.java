@@ -79,7 +79,7 @@ class NewDiskTest {
 
     /** It has never been in the ring, and the node that is down will be back. */
     @Test
-    void aNewPodTakesNobodysPlace() throws IOException {
+    void aNewPodReplacesNoNode() throws IOException {
         assertThat(start(new Scene(
                         "cassandra-3",
                         List.of(SECOND),
@@ -91,7 +91,7 @@ class NewDiskTest {
     }
 
     @Test
-    void inDoubtNobodysPlaceIsTaken() throws IOException {
+    void inDoubtNoNodeIsReplaced() throws IOException {
         List<String> three = List.of("10.0.0.2", "10.0.0.3", "10.0.0.9");
         List<Scene> scenes = List.of(
                 // Two are down.

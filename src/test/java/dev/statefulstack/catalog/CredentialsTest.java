@@ -381,7 +381,7 @@ class CredentialsTest {
     }
 
     @Test
-    void aRemovedScramUserIsDeletedByHand() {
+    void aRemovedScramUserIsDeletedManually() {
         KafkaStack kafka = StatefulStack.kafka("kafka").namespace(NAMESPACE);
 
         Change change = plan(

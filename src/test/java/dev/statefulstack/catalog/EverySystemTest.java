@@ -12,7 +12,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.lint.Lint;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class EverySystemTest {
 
     @ParameterizedTest
     @MethodSource("systems")
-    void anotherNumberOfMembersHasAVerdictOfItsOwn(Known system) throws Exception {
+    void scalingHasASystemSpecificVerdict(Known system) throws Exception {
         StackBase<?> three = stack(system);
         AnyStack five = three.replicas(5);
         for (Change change : List.of(between(three, five), between(five, three))) {
@@ -113,7 +113,7 @@ class EverySystemTest {
             String type = system.stack().apply("x").getClass().getPackageName();
             rooms.add(type.substring(type.lastIndexOf('.') + 1));
         }
-        for (Check system : Systems.checks()) {
+        for (ManifestCheck system : Systems.checks()) {
             system.facts().forEach(facts -> names.addAll(facts.images()));
         }
         String known = String.join("|", names);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Verdict;
@@ -204,7 +204,7 @@ class OtherServersTest {
     /** Lint and plan ask the same words: these are not among those that hold for all systems. */
     @ParameterizedTest
     @CsvSource({"mongo:7.0, --bind_ip_all, --replSet=rs0", "mysql:8.4.2, --max-connections=9, --gtid-mode=ON"})
-    void aMemberIsNoDatabaseOfItsOwn(String image, String alone, String joined) {
+    void aClusteredMemberIsNotStandalone(String image, String alone, String joined) {
         String service = """
                 ---
                 apiVersion: v1
@@ -276,7 +276,7 @@ class OtherServersTest {
             redpandadata/redpanda:v26.2.1 | 4 | 3 | rpk cluster brokers decommission with the id of db-3
             emqx/emqx:5.8.4 | 3 | 2 | force-leave with the node name of db-2
             """)
-    void peopleAreToldWhatToDoAroundAnotherNumber(String image, int from, int to, String step) {
+    void scalingHasManualSteps(String image, int from, int to, String step) {
         Change change = grow(image, from, to, "args: [--replSet=rs0]");
 
         assertThat(change.isApplicable()).isTrue();
@@ -345,9 +345,9 @@ class OtherServersTest {
     void aRunningMemberSaysWhetherAllIsWell(String image, String answer, String problem) {
         Workload set = Workload.statefulSetsIn(List.of(new Document(read(set(image, "args: []", "")), "")))
                 .get(0);
-        Health health = Systems.diagnostics().stream()
+        HealthCheck health = Systems.diagnostics().stream()
                 .filter(system -> system.owns().test(set))
-                .flatMap(system -> system.questions().apply(set, "db-0").stream())
+                .flatMap(system -> system.healthChecks().apply(set, "db-0").stream())
                 .findFirst()
                 .orElseThrow();
 

@@ -122,7 +122,7 @@ class ApiServerTest {
     }
 
     @Test
-    void whatTheServerFillsInWasEditedByNobody() throws IOException {
+    void serverDefaultsAreNotDrift() throws IOException {
         List<String> differences = new ArrayList<>();
         for (String manifest :
                 Mutations.documents(Files.readString(Path.of("src/test/resources/kube/every-field.yaml")))) {

@@ -141,7 +141,7 @@ class CatalogueTest {
             }
         }
         List<Rule> rules = new ArrayList<>(Change.rules());
-        for (SystemRules system : Systems.changes()) {
+        for (SystemComparison system : Systems.changes()) {
             rules.addAll(system.rules());
         }
         assertThat(rules.stream().map(Rule::id).distinct()).containsExactlyInAnyOrderElementsOf(shown);

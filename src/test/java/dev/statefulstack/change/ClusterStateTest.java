@@ -60,7 +60,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void editsByHandAreNamedWithWhatBecomesOfThem() {
+    void driftIsReportedWithItsOutcome() {
         assertThat(plan(applied(STORED), MANIFEST).text())
                 .contains("""
                           edited  edited-in-cluster  (db.yaml:1)
@@ -145,7 +145,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void objectsOfOthersAreNobodysBusiness() {
+    void unmanagedObjectsAreIgnored() {
         String service = """
                 ---
                 apiVersion: v1

@@ -60,7 +60,7 @@ class GitTest {
     }
 
     @Test
-    void theWayBackIsShownWithAWordOfCaution() {
+    void aReversedComparisonGetsANote() {
         Change change = Changes.between(
                 Snapshot.of(repository.resolve("deploy")), Snapshot.ofRevision(repository, "HEAD:deploy"));
         assertThat(change.text()).contains("a: new -> old");
@@ -68,7 +68,7 @@ class GitTest {
     }
 
     @Test
-    void whatGitDoesNotKnowIsSaidInItsWords(@TempDir Path elsewhere) {
+    void gitsErrorIsQuoted(@TempDir Path elsewhere) {
         assertThatThrownBy(() -> Snapshot.ofRevision(repository, "nowhere:deploy"))
                 .isInstanceOf(UnusableInputException.class)
                 .hasMessageContaining("nowhere:deploy: git cannot read it")

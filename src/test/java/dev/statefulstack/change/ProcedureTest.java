@@ -255,7 +255,7 @@ class ProcedureTest {
     }
 
     @Test
-    void wavesCanBeWrittenByHand() throws IOException {
+    void syncWavesCanBeSetByAnnotation() throws IOException {
         Path row = CatalogueTest.FOLDER.resolve("sets-together");
         String old = Files.readString(row.resolve("old.yaml"));
         String now = Files.readString(row.resolve("new.yaml"));
@@ -279,7 +279,7 @@ class ProcedureTest {
 
     /** kubectl selects by labels only. */
     @Test
-    void setsThatNoLabelTellsApartNeedFilesOfTheirOwn() {
+    void statefulSetsWithEqualLabelsNeedSeparateFiles() {
         String racks = RACKS.yaml().replaceAll(" +statefulstack.dev/rack: r[12]\n", "");
         Change change = between(racks, racks.replace("CASSANDRA_DC\n", "X\n"));
         assertThat(change.steps())
@@ -323,7 +323,7 @@ class ProcedureTest {
 
     /** Nobody decided to remove it: the stack only has no words for it. */
     @Test
-    void whatGoesOnBesideAStackIsNotDeletedWithTheRelease() throws IOException {
+    void objectsThatNoStackReplacesAreNotDeletedWithTheRelease() throws IOException {
         Path row = CatalogueTest.FOLDER.resolve("helm-set-taken-over");
         String release = Files.readString(row.resolve("old.yaml"))
                 + helm("v1", "Secret", "password", "")

@@ -105,7 +105,7 @@ class RepositoryTest {
     }
 
     @Test
-    void whatAllClustersShareChangesInEachAndIsToldOnce() throws IOException {
+    void aSharedChangeIsReportedOnce() throws IOException {
         threeClusters();
         write("new/us/kafka.yaml", KAFKA.yaml());
         String map =
@@ -193,7 +193,7 @@ class RepositoryTest {
 
     /** Each system often brings it along. */
     @Test
-    void oneNamespaceMayStandInTheFolderOfEachSystem() throws IOException {
+    void eachSystemsFolderMayRepeatTheNamespace() throws IOException {
         String namespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: production}\n";
         for (String version : List.of("old/", "new/")) {
             write(version + "kafka/kafka.yaml", version.equals("new/") ? MORE_MEMORY : KAFKA.yaml());

@@ -85,7 +85,7 @@ class WrongTypesTest {
             mode: "a"                | mode: on                    | mode: on is read as the boolean true
             mode: "a"                | mode: 0644                  | mode: 0644 is read as the number 420
             """)
-    void theObjectIsRejectedAndNothingElseIsSaid(String right, String wrong, String what) {
+    void theObjectIsRejectedWithoutOtherVerdicts(String right, String wrong, String what) {
         Change change = with(right, wrong);
         assertThat(change.verdicts()).singleElement().satisfies(verdict -> {
             assertThat(verdict.effect()).isEqualTo(Effect.REJECTED);

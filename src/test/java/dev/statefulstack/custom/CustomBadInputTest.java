@@ -324,7 +324,7 @@ class CustomBadInputTest {
     }
 
     @Test
-    void twoMembersAreFineWhereNobodyVotes() {
+    void twoMembersAreFineWithoutAQuorum() {
         assertThat(GOOD.replicas(2).findings()).isEmpty();
         assertThat(GOOD.majority().replicas(3).findings()).isEmpty();
     }
@@ -340,14 +340,14 @@ class CustomBadInputTest {
     }
 
     @Test
-    void aLaterValueMendsAnEarlierMistake() {
+    void aLaterValueFixesAnEarlierMistake() {
         assertThat(GOOD.port("peer", 0).port("peer", 7000).findings()).isEmpty();
         assertThat(GOOD.file("/a", "@{x}").file("/a", "x").findings()).isEmpty();
         assertThat(peers(Peers.all("{x}")).withoutEnv("PEERS").findings()).isEmpty();
     }
 
     @Test
-    void aMarkThatIsMeantCanBeAllowed() {
+    void anIntendedPlaceholderCanBeAllowed() {
         assertThat(GOOD.file("/a", "x=@{y}\n")
                         .allow("file-mark-unknown", "the application fills it in")
                         .yaml())
@@ -355,7 +355,7 @@ class CustomBadInputTest {
     }
 
     @Test
-    void allMistakesAreToldAtOnce() {
+    void allMistakesAreReportedAtOnce() {
         CustomStack stack = StatefulStack.of("My-App")
                 .replicas(0)
                 .port("app", 0)

@@ -69,7 +69,7 @@ class CustomJobsTest {
     }
 
     @Test
-    void anEditRunsItAgainAndKnowsTheNameWithoutTheChecksum() {
+    void anEditRerunsItAndUsesTheNameWithoutTheChecksum() {
         List<String> names = jobs(edited(STACK));
         assertThat(names.get(0)).isEqualTo(NAMES.get(0));
         assertThat(names.get(1)).startsWith("ledger-load-rates-").isNotEqualTo(NAMES.get(1));

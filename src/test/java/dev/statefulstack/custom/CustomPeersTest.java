@@ -114,7 +114,7 @@ class CustomPeersTest {
 
     /** Rows of the table in section 20.3, for three members. */
     @Test
-    void theListsOfManySystemsCanBeSaid() {
+    void thePeerListsOfManySystemsCanBeExpressed() {
         CustomStack galera = THREE.env("ADDRESS", Peers.all("{host}").prefix("gcomm://"));
         assertThat(env(galera, "ADDRESS"))
                 .isEqualTo("gcomm://my-app-0.my-app-headless.production.svc.cluster.local,"
@@ -164,7 +164,7 @@ class CustomPeersTest {
     }
 
     @Test
-    void theVariablesStandInTheOrderOfTheCallsBehindTheOwnName() {
+    void variablesFollowThePodNameInCallOrder() {
         CustomStack stack = THREE.env("A", "$(POD_NAME)")
                 .env("B", Peers.self("http://{host}:{port:app}"))
                 .env("C", Env.Self.ADDRESS)
@@ -269,7 +269,7 @@ class CustomPeersTest {
         "https,https",
         "httpd,tcp"
     })
-    void aPortsNameTellsItsProtocol(String name, String protocol) {
+    void theAppProtocolIsInferredFromThePortName(String name, String protocol) {
         assertThat(Port.named(name, 1, Port.Role.CLIENT, Port.Protocol.TCP).appProtocol())
                 .isEqualTo(protocol);
     }

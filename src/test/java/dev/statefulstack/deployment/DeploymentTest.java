@@ -38,7 +38,7 @@ class DeploymentTest {
     }
 
     @Test
-    void dnsKnowsNoNamesOfPods() {
+    void podsHaveNoDnsNames() {
         assertThat(SERVICE.dns().stream().map(Object::toString))
                 .containsExactly(
                         "grpc-service-headless.production.svc.cluster.local A 3 pods that are ready",
@@ -93,7 +93,7 @@ class DeploymentTest {
     }
 
     @Test
-    void gRpcPortsAreAskedThroughGRpcAndOthersThroughTcp() {
+    void gRpcPortsGetGRpcProbesAndOthersTcpProbes() {
         assertThat(container(SERVICE).getReadinessProbe().getGrpc().getPort()).isEqualTo(50051);
         assertThat(container(SERVICE).getStartupProbe().getFailureThreshold()).isEqualTo(30);
         assertThat(container(SERVICE).getLivenessProbe()).isNull();

@@ -62,7 +62,7 @@ class AskServersTest {
                 new Doctor(Snapshot.ofText("kubectl", running(stack)).documents(), List.of(), Systems.diagnostics());
         List<Question> questions = doctor.questions();
         assertThat(questions)
-                .anyMatch(question -> String.join(" ", question.words()).endsWith(" -- " + program));
+                .anyMatch(question -> String.join(" ", question.arguments()).endsWith(" -- " + program));
         return doctor.report(
                         List.of(),
                         questions.stream()
@@ -72,7 +72,7 @@ class AskServersTest {
     }
 
     private static String answer(Question question, UnaryOperator<String> said) {
-        List<String> words = question.words();
+        List<String> words = question.arguments();
         String pod = words.get(words.indexOf("exec") + 1);
         String program = words.get(words.indexOf("--") + 1);
         return switch (program) {
@@ -83,7 +83,7 @@ class AskServersTest {
     }
 
     @Test
-    void kafkaTellsOfItsQuorum() {
+    void kafkaReportsItsQuorum() {
         AnyStack kafka = StatefulStack.kafka("kafka").namespace("production").replicas(3);
         String program =
                 "/opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-server localhost:9091 describe --replication";
@@ -121,7 +121,7 @@ class AskServersTest {
         Doctor doctor =
                 new Doctor(Snapshot.ofText("kubectl", running(kafka)).documents(), List.of(), Systems.diagnostics());
         assertThat(doctor.questions())
-                .map(question -> String.join(" ", question.words()))
+                .map(question -> String.join(" ", question.arguments()))
                 .anyMatch(words ->
                         words.contains("-- bash -c /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-server kafka-0.")
                                 && words.contains(
@@ -130,7 +130,7 @@ class AskServersTest {
     }
 
     @Test
-    void cassandraTellsOfItsRing() {
+    void cassandraReportsItsRing() {
         AnyStack cassandra =
                 StatefulStack.cassandra("cassandra").namespace("production").replicas(3);
         String ring = """
@@ -152,7 +152,7 @@ class AskServersTest {
     }
 
     @Test
-    void smallSystemsTellOfTheirMajority() {
+    void smallSystemsReportTheirQuorum() {
         AnyStack zookeeper = StatefulStack.zookeeper("zookeeper").namespace("production");
         String srvr = "sh -c echo srvr | nc localhost 2181";
         assertThat(ask(zookeeper, srvr, pod -> "Zookeeper version: 3.9.4\nMode: follower\nNode count: 5\n"))
@@ -173,7 +173,7 @@ class AskServersTest {
     }
 
     @Test
-    void rabbitMqValkeyAndElasticsearchTellOfTheirNodes() {
+    void rabbitMqValkeyAndElasticsearchReportTheirNodes() {
         AnyStack rabbit = StatefulStack.rabbitmq("rabbitmq").namespace("production");
         String status =
                 "{\"disk_nodes\":[\"rabbit@a\",\"rabbit@b\",\"rabbit@c\"],\"partitions\":{},\"running_nodes\":[%s]}";
@@ -222,7 +222,7 @@ class AskServersTest {
         List<String> words = new Doctor(
                         Snapshot.ofText("kubectl", running(search)).documents(), List.of(), Systems.diagnostics())
                 .questions().stream()
-                        .map(Question::words)
+                        .map(Question::arguments)
                         .filter(each -> each.contains("sh"))
                         .findFirst()
                         .orElseThrow();

@@ -189,7 +189,7 @@ class DoctorTest {
     }
 
     @Test
-    void theLastWordsOfAServerAreShown() {
+    void theFatalLogMessageIsShown() {
         String crash = "restartCount: 9, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {reason:"
                 + " Error, exitCode: 1, message: \"%s\"}}";
         assertThat(examine(
@@ -270,7 +270,7 @@ class DoctorTest {
     }
 
     @Test
-    void nodesTakeNoPodOrThrowItOut() {
+    void unschedulableAndEvictedPodsAreReported() {
         String pending = pod(1, "r2", "False", "}, {type: PodScheduled, status: \"False\", message: no memory}]")
                 .replace("\"False\"}}", "\"False\"}");
         assertThat(examine(SET, REST, ready(0), pending)).contains("cause: pod db-1: it cannot be scheduled: no memory");
@@ -304,13 +304,13 @@ class DoctorTest {
     }
 
     @Test
-    void theControllerSaysWhyItMakesNoPod() {
+    void theControllersCreateFailureIsShown() {
         assertThat(examine(SET, REST, ready(0), event("StatefulSet", "db", "FailedCreate", "exceeded quota: small")))
                 .contains("cause: 1 of 2 pods is missing: exceeded quota: small");
     }
 
     @Test
-    void updatesStandStill() {
+    void stuckRolloutsAreReported() {
         assertThat(examine(SET, REST, ready(0), pod(1, "r1", "False", "]")))
                 .contains("cause: pod db-1: it runs an old revision, and is updated only after it becomes ready")
                 .contains("next:  kubectl -n production delete pod db-1");
@@ -327,7 +327,7 @@ class DoctorTest {
 
     /** As Kubernetes 1.37 shows them in a normal update. */
     @Test
-    void anUpdateThatGoesOnIsNotCalledAProblem() {
+    void aProgressingRolloutIsNoProblem() {
         String leaves =
                 pod(1, "r1", "False", "]").replace("metadata: {name: db-1, namespace: production, labels: {app", """
                 metadata: {name: db-1, namespace: production, deletionTimestamp: "2026-12-21T18:25:02Z", labels: {app""");
@@ -494,7 +494,7 @@ class DoctorTest {
 
     /** Each start in order begins like that, so only time tells them apart. */
     @Test
-    void aPodThatWaitsForThoseBehindItKeepsTheSetFromMakingThem() {
+    void aPodThatWaitsForLaterPodsBlocksTheirCreation() {
         String first = container(0, "restartCount: 0, state: {running: {startedAt: \"2026-12-21T10:00:00Z\"}}");
         String refused = event("Pod", "db-0", "Unhealthy", "Readiness probe failed: no quorum");
         String late =

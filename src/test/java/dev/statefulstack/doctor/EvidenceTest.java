@@ -11,9 +11,9 @@ import static dev.statefulstack.doctor.States.state;
 import static dev.statefulstack.doctor.States.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Fact;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.system.SystemSpec;
@@ -26,18 +26,18 @@ class EvidenceTest {
     private static final String GATE = "bootstrap gate: this volume is empty; waiting for db-1; has data: db-2\n";
 
     private static final SystemSpec SYSTEM = SystemSpec.of("x")
-            .endings(new Ending("file is damaged", "restore it")
+            .fatalMessages(new FatalMessage("file is damaged", "restore it")
                     .destructive("{copy} has the data: delete {pod} and its PVC"))
             .logMessages(
                     LogMessage.volumeFull("watermark exceeded").until("watermark is fine"),
                     LogMessage.of("no data yet", Fact.empty()))
-            .questions((set, pod) -> List.of(
-                    Health.of(
+            .healthChecks((set, pod) -> List.of(
+                    HealthCheck.of(
                             "db",
                             List.of("peers"),
                             "db",
                             peer -> List.of(Fact.problem("it is cut off").about(peer))),
-                    Health.of(
+                    HealthCheck.of(
                             "db",
                             List.of("position"),
                             "\\d",

@@ -3,7 +3,7 @@ package dev.statefulstack.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.catalog.Systems;
-import dev.statefulstack.change.Ending;
+import dev.statefulstack.change.FatalMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The line that a person would choose. */
 class LastWordsTest {
     @Test
-    void anExceptionStandsBeforeWhereItCameFrom() {
-        assertThat(LastWords.of("""
+    void anExceptionIsPreferredToItsStackTrace() {
+        assertThat(ExitMessages.of("""
                 [2026-12-21 10:00:00,000] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)
                 java.lang.RuntimeException: Invalid cluster.id in: /data/meta.properties. Expected a, but read b
                 	at org.apache.kafka.metadata.properties.MetaPropertiesEnsemble.verify(MetaPropertiesEnsemble.java:503)
@@ -25,7 +25,7 @@ class LastWordsTest {
                 """))
                 .isEqualTo(
                         "java.lang.RuntimeException: Invalid cluster.id in: /data/meta.properties. Expected a, but read b");
-        assertThat(LastWords.of("""
+        assertThat(ExitMessages.of("""
                 org.apache.cassandra.exceptions.ConfigurationException: Invalid yaml
                 	at org.apache.cassandra.config.YamlConfigurationLoader.loadConfig(YamlConfigurationLoader.java:140)
                 Caused by: java.io.IOException: Permission denied
@@ -36,7 +36,7 @@ class LastWordsTest {
 
     @Test
     void aCheckThatFailedSaysMoreThanThatThereWasOne() {
-        assertThat(LastWords.of("""
+        assertThat(ExitMessages.of("""
                 ERROR: [1] bootstrap checks failed
                 [1]: max virtual memory areas vm.max_map_count [65530] is too low, increase to at least [262144]
                 ERROR: Elasticsearch did not exit normally - check the logs at /usr/share/elasticsearch/logs/search.log
@@ -48,7 +48,7 @@ class LastWordsTest {
 
     /** As etcd 3.6 ends with an empty disk. */
     @Test
-    void aTraceOfGoSaysNothing() {
+    void aGoStackTraceIsSkipped() {
         String log = """
                 panic: tocommit(1676) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?
                 goroutine 149 [running]:
@@ -59,8 +59,8 @@ class LastWordsTest {
                 created by go.etcd.io/raft/v3.RestartNode in goroutine 1
                 	go.etcd.io/raft/v3@v3.6.0/node.go:287 +0xe5
                 """;
-        assertThat(LastWords.of(log)).startsWith("panic: tocommit(1676) is out of range");
-        assertThat(LastWords.known(log, endings().toList())).isNotNull();
+        assertThat(ExitMessages.of(log)).startsWith("panic: tocommit(1676) is out of range");
+        assertThat(ExitMessages.known(log, endings().toList())).isNotNull();
     }
 
     @Test
@@ -68,43 +68,43 @@ class LastWordsTest {
         String end =
                 "\"caller\":\"etcdmain/etcd.go:204\",\"msg\":\"discovery failed\",\"error\":\"member \\\"a\\\" is known\","
                         + "\"stacktrace\":\"main.main\\n\\tmain.go:31\"}";
-        assertThat(LastWords.of("{\"level\":\"info\",\"msg\":\"starting\"}\n{\"level\":\"fatal\"," + end))
+        assertThat(ExitMessages.of("{\"level\":\"info\",\"msg\":\"starting\"}\n{\"level\":\"fatal\"," + end))
                 .isEqualTo("discovery failed: member \"a\" is known");
-        assertThat(LastWords.of(end)).isEqualTo("discovery failed: member \"a\" is known");
+        assertThat(ExitMessages.of(end)).isEqualTo("discovery failed: member \"a\" is known");
     }
 
     @Test
     void coloursAreLeftOutAndAnythingIsBetterThanNothing() {
-        assertThat(LastWords.of("\u001B[31mFATAL\u001B[0m no space left\n")).isEqualTo("FATAL no space left");
-        assertThat(LastWords.of("INFO started\nINFO stopped\n\n")).isEqualTo("INFO stopped");
-        assertThat(LastWords.of("ERROR log level INFO is unknown")).isEqualTo("ERROR log level INFO is unknown");
-        assertThat(LastWords.of("")).isEmpty();
+        assertThat(ExitMessages.of("\u001B[31mFATAL\u001B[0m no space left\n")).isEqualTo("FATAL no space left");
+        assertThat(ExitMessages.of("INFO started\nINFO stopped\n\n")).isEqualTo("INFO stopped");
+        assertThat(ExitMessages.of("ERROR log level INFO is unknown")).isEqualTo("ERROR log level INFO is unknown");
+        assertThat(ExitMessages.of("")).isEmpty();
     }
 
-    static Stream<Ending> endings() {
+    static Stream<FatalMessage> endings() {
         return Stream.concat(
-                Systems.diagnostics().stream().flatMap(system -> system.endings().stream()),
-                Stream.concat(AnyEnding.CLEAR.stream(), AnyEnding.LAST.stream()));
+                Systems.diagnostics().stream().flatMap(system -> system.fatalMessages().stream()),
+                Stream.concat(CommonFatalMessages.ALWAYS_FATAL.stream(), CommonFatalMessages.FATAL_IF_LAST.stream()));
     }
 
     /** Each has the end of a log as its server writes it, of which Kubernetes keeps 2048 bytes. */
     @ParameterizedTest
     @MethodSource("endings")
-    void knownWordsAreFoundWhereTheServerSaysThem(Ending ending) throws IOException {
+    void knownFatalMessagesAreFoundInRealLogs(FatalMessage ending) throws IOException {
         String logs = Files.readString(Path.of("src/test/resources/doctor/last-words.txt"));
-        String title = "=== " + ending.words() + "\n";
+        String title = "=== " + ending.regex() + "\n";
         assertThat(logs).contains(title);
         String log = logs.substring(logs.indexOf(title) + title.length()).split("\n=== ", 2)[0];
-        List<Ending> systems = Systems.diagnostics().stream()
-                .flatMap(each -> each.endings().stream())
+        List<FatalMessage> systems = Systems.diagnostics().stream()
+                .flatMap(each -> each.fatalMessages().stream())
                 .toList();
 
-        LastWords.Known known = LastWords.known(log.substring(Math.max(0, log.length() - 2048)), systems);
+        ExitMessages.Known known = ExitMessages.known(log.substring(Math.max(0, log.length() - 2048)), systems);
 
         assertThat(known).isNotNull();
-        assertThat(known.ending()).isEqualTo(ending);
-        assertThat(known.said())
-                .containsPattern("(?i)" + ending.words())
+        assertThat(known.message()).isEqualTo(ending);
+        assertThat(known.line())
+                .containsPattern("(?i)" + ending.regex())
                 .hasSizeLessThan(410)
                 .doesNotContain("\\n");
     }

@@ -74,7 +74,7 @@ public final class SavedState {
         for (Question question : doctor.questions()) {
             answers.forEach((key, text) -> {
                 if (key.get(0).equals(question.pod())
-                        && String.join(" ", question.words()).contains(key.get(1))) {
+                        && String.join(" ", question.arguments()).contains(key.get(1))) {
                     given.add(new Question.Answer(question, text));
                 }
             });

@@ -523,7 +523,7 @@ class ElasticsearchBadInputTest {
     }
 
     @Test
-    void aFoundedClusterMayNameFoundersThatAreGone() {
+    void aBootstrappedClusterMayListInitialMastersThatAreGone() {
         assertThat(GOOD.initialReplicas(5).bootstrapped().findings())
                 .extracting(Finding::id)
                 .containsExactly("es-max-map-count");

@@ -51,7 +51,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void aNewClusterMayBeginFromABaseThatWasFounded() {
+    void aNewClusterMayDeriveFromABootstrappedBase() {
         ElasticsearchStack base = THREE.bootstrapped();
         assertThat(founders(base.namespace("elsewhere").initialReplicas(3)))
                 .isEqualTo("elasticsearch-0,elasticsearch-1,elasticsearch-2");
@@ -59,7 +59,7 @@ class ElasticsearchPeersTest {
 
     /** A member that others may join stays one, or it would start as a single node and meet them as a stranger. */
     @Test
-    void foundedChangesNoTemplateOfASingleMemberEither() {
+    void bootstrappedChangesNoTemplateOfASingleNodeEither() {
         ElasticsearchStack one = THREE.replicas(1).initialReplicas(1);
         assertThat(env(one.bootstrapped(), "elasticsearch")).isEqualTo(env(one, "elasticsearch"));
         assertThat(env(THREE.replicas(1).bootstrapped(), "elasticsearch")).isEqualTo(env(one, "elasticsearch"));
@@ -71,7 +71,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void theFoundersAreTheNamesOfThePods() {
+    void theInitialMastersAreThePodNames() {
         assertThat(founders(THREE)).isEqualTo("elasticsearch-0,elasticsearch-1,elasticsearch-2");
         assertThat(founders(THREE.firstOrdinal(10))).isEqualTo("elasticsearch-10,elasticsearch-11,elasticsearch-12");
         assertThat(founders(THREE.initialReplicas(3).replicas(5)))
@@ -80,7 +80,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void aFoundedClusterLosesTheConfigMapAndNotOneByteOfItsPods() {
+    void bootstrappedRemovesTheConfigMapAndKeepsThePodTemplate() {
         for (ElasticsearchStack stack :
                 List.of(THREE, THREE.tls("t"), SPLIT, THREE.replicas(1).initialReplicas(1))) {
             List<HasMetadata> before = stack.resources();
@@ -92,7 +92,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void laterMastersChangeNeitherTheFoundersNorTheTemplate() {
+    void addedMastersChangeNeitherTheInitialMastersNorTheTemplate() {
         ElasticsearchStack three = THREE.initialReplicas(3);
         assertThat(template(three.replicas(5), "elasticsearch")).isEqualTo(template(three, "elasticsearch"));
         assertThat(founders(three.replicas(5))).isEqualTo(founders(three));
@@ -101,7 +101,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void dedicatedMastersLeadEverybodyAndFoundAlone() {
+    void onlyDedicatedMastersAreSeedsAndBootstrap() {
         Map<String, String> masters = env(SPLIT, "elasticsearch-master");
         Map<String, String> data = env(SPLIT, "elasticsearch-data");
         String seeds = "elasticsearch-master-headless.production.svc.cluster.local";
@@ -125,7 +125,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void eachSetHasItsNamesItsBudgetAndItsTime() {
+    void eachStatefulSetHasItsNamesPdbAndGracePeriod() {
         StatefulSet masters = find(SPLIT, StatefulSet.class, "elasticsearch-master");
         StatefulSet data = find(SPLIT, StatefulSet.class, "elasticsearch-data");
         assertThat(List.of(masters.getSpec().getReplicas(), data.getSpec().getReplicas()))
@@ -141,7 +141,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void aSingleNodeFoundsNothingAndSeeksNobody() {
+    void aSingleNodeHasNoBootstrapOrDiscoverySettings() {
         ElasticsearchStack one = THREE.replicas(1);
         assertThat(env(one, "elasticsearch"))
                 .containsEntry("discovery.type", "single-node")
@@ -168,7 +168,7 @@ class ElasticsearchPeersTest {
     }
 
     @Test
-    void theLastWordOnSecurityHolds() {
+    void theLastSecurityOptionWins() {
         assertThat(THREE.tls("t").insecure().yaml()).isEqualTo(THREE.yaml());
         assertThat(THREE.insecure().tls("t").url()).startsWith("https://");
     }

@@ -23,7 +23,7 @@ class ElasticsearchPropertyTest {
     }
 
     @Property(tries = 200)
-    void theFoundersAreMastersThatExistAtTheFounding(
+    void theInitialMastersExistAtBootstrap(
             @ForAll("labels") String name,
             @ForAll("labels") String namespace,
             @ForAll @IntRange(min = 2, max = 9) int masters,

@@ -37,7 +37,7 @@ class ElasticsearchValuesTest {
     @ValueSource(strings = {"20%", "a,b,c", "[]", "[a, b]", "'*'", "\"a: b\"", "http://es:9200", "10.0.0.0/8", "-1"})
     void valuesThatYamlReadsAsTheyAreMeant(String value) {
         assertThat(ElasticsearchConfig.misreading(value)).isNull();
-        assertThat(ElasticsearchConfig.isNothing(value)).isFalse();
+        assertThat(ElasticsearchConfig.isYamlNull(value)).isFalse();
     }
 
     @ParameterizedTest

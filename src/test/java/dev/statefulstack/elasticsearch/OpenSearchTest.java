@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.Health;
+import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Verdict;
@@ -108,7 +108,7 @@ class OpenSearchTest {
 
     /** The managers may stand in manifests of their own, so this may work. */
     @Test
-    void membersThatHoldDataOnlyDoNotFoundTheCluster() {
+    void dataNodesDoNotBootstrapTheCluster() {
         assertThat(findings(edited(GOOD, "cluster_manager,data", "data")))
                 .extracting(finding -> finding.severity() + " " + finding.id())
                 .containsExactlyInAnyOrder(
@@ -151,7 +151,7 @@ class OpenSearchTest {
     }
 
     @Test
-    void withoutTheFirstPasswordTheContainerEnds() {
+    void withoutTheInitialPasswordTheContainerExits() {
         String demo = edited(SECURED, "DISABLE_INSTALL_DEMO_CONFIG", "NOTHING");
         assertThat(findings(demo))
                 .extracting(Finding::id)
@@ -163,7 +163,7 @@ class OpenSearchTest {
 
     /** The official chart copies the file from a ConfigMap, and then mounts the copy. */
     @Test
-    void settingsMayStandInAFile() {
+    void settingsMayBeInAFile() {
         String mounted = edited(
                         SECURED.replace("DISABLE_INSTALL_DEMO_CONFIG", "NOTHING"),
                         "        volumeMounts:\n",
@@ -228,7 +228,7 @@ class OpenSearchTest {
 
     /** The list is only for the first start. */
     @Test
-    void aListOfFoundersMayGoAndMustNotComeBack() {
+    void theInitialMastersMayBeRemovedButNotRestored() {
         String founded = edited(
                 GOOD,
                 "        - name: cluster.initial_cluster_manager_nodes\n          value: search-0,search-1,search-2\n",
@@ -278,9 +278,9 @@ class OpenSearchTest {
     void doctorAsksForTheHealthOfTheCluster() {
         for (String manifest : List.of(GOOD, SECURED)) {
             Workload set = Workload.statefulSetsIn(documents(manifest)).get(0);
-            Health health = OpenSearch.SPEC
+            HealthCheck health = OpenSearch.SPEC
                     .diagnostics()
-                    .questions()
+                    .healthChecks()
                     .apply(set, "search-0")
                     .get(0);
             assertThat(health.program())

@@ -31,7 +31,7 @@ class EtcdOptionsTest {
     }
 
     @Test
-    void planAsksForFoundedOnceTheClusterRuns() {
+    void planSuggestsBootstrappedOnceTheClusterRuns() {
         assertThat(plan(3, ETCD).hint()).contains("StatefulSet production/etcd is running: add .bootstrapped()");
         assertThat(plan(1, ETCD).hint()).isEmpty();
         assertThat(plan(3, ETCD.bootstrapped()).hint()).isEmpty();

@@ -14,7 +14,7 @@ class FileTextTest {
     }
 
     @Test
-    void marksAreNoPartOfTheText() {
+    void byteOrderMarksAreStripped() {
         FileText whole = new FileText(TEXT, TEXT.length(), "", "");
         assertThat(read(TEXT, StandardCharsets.UTF_8)).isEqualTo(whole);
         assertThat(read("\uFEFF" + TEXT, StandardCharsets.UTF_8)).isEqualTo(whole);
@@ -25,13 +25,13 @@ class FileTextTest {
 
     @Test
     void whatCannotBeReadIsNamed() {
-        assertThat(read("a\nGrüße\n", StandardCharsets.ISO_8859_1).refusal("x.txt"))
+        assertThat(read("a\nGrüße\n", StandardCharsets.ISO_8859_1).errorMessage("x.txt"))
                 .isEqualTo("x.txt:2: the byte FC is not valid UTF-8; the file is probably Latin-1 or Windows-1252;"
                         + " save the file as UTF-8");
-        assertThat(read(TEXT, StandardCharsets.UTF_16LE).refusal("x"))
+        assertThat(read(TEXT, StandardCharsets.UTF_16LE).errorMessage("x"))
                 .isEqualTo("x: the file is UTF-16 without a byte-order mark; save the file as UTF-8");
         assertThat(read("\uFEFFab", Charset.forName("UTF-32LE")).fault()).isEqualTo("the file is UTF-32");
-        assertThat(FileText.of(new byte[] {0x1F, (byte) 0x8B, 8, 0}).refusal("x"))
+        assertThat(FileText.of(new byte[] {0x1F, (byte) 0x8B, 8, 0}).errorMessage("x"))
                 .isEqualTo("x: the file is compressed with gzip; unpack it first");
         byte[] cut = "ä ö ü".getBytes(StandardCharsets.UTF_8);
         assertThat(FileText.of(java.util.Arrays.copyOf(cut, cut.length - 1)))

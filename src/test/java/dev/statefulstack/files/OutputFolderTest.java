@@ -33,8 +33,8 @@ class OutputFolderTest {
     void aFileIsWrittenWithItsFoldersAndNothingElseIsLeft() throws IOException {
         folder.write("production/kafka.yaml", TEXT);
 
-        assertThat(folder.holds("production/kafka.yaml", TEXT)).isTrue();
-        assertThat(folder.holds("production/kafka.yaml", new byte[0])).isFalse();
+        assertThat(folder.hasContent("production/kafka.yaml", TEXT)).isTrue();
+        assertThat(folder.hasContent("production/kafka.yaml", new byte[0])).isFalse();
         assertThat(folder.list()).containsExactly("production/kafka.yaml");
     }
 
@@ -116,7 +116,7 @@ class OutputFolderTest {
     }
 
     @Test
-    void aFileWhereTheFolderShouldBeIsSaid() throws IOException {
+    void aFileInPlaceOfTheFolderIsReported() throws IOException {
         Path file = Files.writeString(temp.resolve("file"), "");
 
         assertThatThrownBy(() -> new OutputFolder(file).list())

@@ -718,7 +718,7 @@ class KafkaBadInputTest {
     }
 
     @Test
-    void allMistakesAreToldAtOnce() {
+    void allMistakesAreReportedAtOnce() {
         KafkaStack stack = StatefulStack.kafka("Kafka")
                 .namespace("Prod")
                 .replicas(0)
@@ -745,7 +745,7 @@ class KafkaBadInputTest {
     }
 
     @Test
-    void aLaterValueMendsAnEarlierMistake() {
+    void aLaterValueFixesAnEarlierMistake() {
         assertThat(GOOD.namespace(null)
                         .namespace("production")
                         .replicas(0)
@@ -771,7 +771,7 @@ class KafkaBadInputTest {
     }
 
     @Test
-    void whatWasSaidCanBeTakenBack() {
+    void optionsCanBeUndone() {
         KafkaStack rich = GOOD.kubernetesVersion("1.35")
                 .replicas(5)
                 .dedicatedControllers(3)

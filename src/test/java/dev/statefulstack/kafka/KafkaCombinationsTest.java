@@ -26,7 +26,7 @@ class KafkaCombinationsTest {
 
     @ParameterizedTest
     @MethodSource("legal")
-    void whatIsLegalHasNoErrorAndGoesWithMetricsAndAccessFromOutside(String name, KafkaStack stack) {
+    void validCombinationsWorkWithMetricsAndExternalAccess(String name, KafkaStack stack) {
         KafkaStack more = stack.metrics(KafkaMetrics.agent("example.com/jmx:1.0.1", "/agent.jar"))
                 .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
         assertThat(more.findings())
@@ -91,7 +91,7 @@ class KafkaCombinationsTest {
 
     @ParameterizedTest
     @MethodSource("illegal")
-    void whatIsNotLegalSaysWhy(BadInput combination) {
+    void invalidCombinationsAreExplained(BadInput combination) {
         combination.isFoundAt("KafkaCombinationsTest\\.java:\\d+");
     }
 
@@ -108,7 +108,7 @@ class KafkaCombinationsTest {
 
     @ParameterizedTest
     @MethodSource("images")
-    void anImageThatIsNotLegalSaysWhy(BadInput combination) {
+    void invalidImagesAreExplained(BadInput combination) {
         combination.isFoundAt("KafkaCombinationsTest\\.java:\\d+");
     }
 

@@ -455,14 +455,14 @@ class KafkaEditsTest {
         List<String> met = mistakes().map(BadInput::rule).toList();
         List<String> rules = new ArrayList<>();
         GOOD.checks().stream()
-                .filter(check -> !(check instanceof ExternalWiring))
+                .filter(check -> !(check instanceof ExternalAccessCheck))
                 .forEach(check -> check.rules().forEach(rule -> rules.add(rule.id())));
         rules.removeAll(Rule.in(SettingRules.class).stream().map(Rule::id).toList());
         assertThat(met).containsAll(rules);
     }
 
     @Test
-    void whatIsLegalIsNotFound() {
+    void validEditsHaveNoFindings() {
         String external = "CLIENT://" + OWN + ":9092,INTERNAL://" + OWN + ":9091,EXTERNAL://";
         for (String address : List.of(
                 "$(POD_NAME).example.com:9094",

@@ -30,7 +30,7 @@ class KafkaExternalTest {
 
     /** Failure: one address for all brokers, or an address inside the cluster for clients outside. */
     @Test
-    void eachBrokerAdvertisesANameOfItsOwnAndAServiceOfItsOwnStandsBehindIt() {
+    void eachBrokerHasItsOwnAdvertisedNameAndService() {
         assertThat(env(BALANCED, "kafka"))
                 .containsEntry("KAFKA_LISTENERS", "CLIENT://:9092,INTERNAL://:9091,EXTERNAL://:9094,CONTROLLER://:9093")
                 .containsEntry(
@@ -179,7 +179,7 @@ class KafkaExternalTest {
     }
 
     @Test
-    void annotationsTellTheNameToWhatMakesDnsRecords() {
+    void annotationsPassTheHostNameToExternalDns() {
         KafkaStack stack = THREE.annotation("example.com/owner", "shop")
                 .external(ExternalAccess.loadBalancers("kafka-{id}.example.com")
                         .annotation("external-dns.alpha.kubernetes.io/hostname", "{host}")
@@ -216,7 +216,7 @@ class KafkaExternalTest {
     }
 
     @Test
-    void withoutAWayInThereIsNoAddressOutside() {
+    void withoutExternalAccessThereIsNoExternalAddress() {
         assertThatThrownBy(THREE::externalBootstrapServers)
                 .isInstanceOf(InvalidStackException.class)
                 .hasMessageContaining("kafka-external-missing")

@@ -152,7 +152,7 @@ class KafkaMetricsTest {
 
     @Test
     @SuppressWarnings("unchecked")
-    void whatTheMonitorDoesNotSayAnEditCan() {
+    void anEditCanExtendTheServiceMonitor() {
         KafkaStack edited = MEASURED.edit(GenericKubernetesResource.class, "kafka", monitor -> {
             Map<String, Object> spec =
                     (Map<String, Object>) monitor.getAdditionalProperties().get("spec");
@@ -168,7 +168,7 @@ class KafkaMetricsTest {
     }
 
     @Test
-    void theNetworkPolicyLetsScrapersInFromEverywhereOrFromSomeNamespaces() {
+    void theNetworkPolicyAdmitsScrapersFromAllOrSomeNamespaces() {
         assertThat(scrapes(MEASURED).getFrom()).isEmpty();
         NetworkPolicyIngressRule narrow =
                 scrapes(PLAIN.metrics(AGENT.scrapedFrom("monitoring").scrapedFrom("debug")));
@@ -237,7 +237,7 @@ class KafkaMetricsTest {
                 "kafka.server<type=KafkaRequestHandlerPool, name=RequestHandlerAvgIdlePercent><>Count: 12 |",
                 "kafka.server<type=group-coordinator-metrics><>event-queue-time-ms-p999: 1.0 |"
             })
-    void measurementsHaveTheNamesThatAlertsAskFor(String measurement, String name) {
+    void metricsHaveTheNamesThatAlertsQuery(String measurement, String name) {
         assertThat(nameOf(measurement)).isEqualTo(name);
     }
 

@@ -84,7 +84,7 @@ class KafkaOutsideTest {
             kafka.example.com:3109$(KAFKA_NODE_ID) | NodePort     | port: 9094, nodePort: 3119#       | 31090, and its Service exposes 31190
             $(HOST_IP):9094                        | NodePort     | port: 9094, nodePort: 31090       | 9094, and its Service exposes 31090
             """)
-    void aPortThatNobodyOpensIsAnError(String advertised, String type, String port, String what) {
+    void aPortThatNoServiceExposesIsAnError(String advertised, String type, String port, String what) {
         assertThat(findings(advertised, services(type, port))).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).hasToString("error");
             assertThat(finding.what()).startsWith("kafka-0 advertises the port " + what);
@@ -93,7 +93,7 @@ class KafkaOutsideTest {
 
     /** A proxy that leads to the brokers may stand in other manifests. */
     @Test
-    void withoutAnyWayInTheFindingIsAWarning() {
+    void withoutAnyExternalServiceTheFindingIsAWarning() {
         assertThat(findings("$(POD_NAME).example.com:9094", services("ClusterIP", "port: 9094")))
                 .singleElement()
                 .satisfies(finding -> {

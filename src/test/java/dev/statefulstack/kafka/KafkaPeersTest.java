@@ -316,7 +316,7 @@ class KafkaPeersTest {
     }
 
     @Test
-    void anotherListenerStandsInTheClientServiceAndIsAdvertised() {
+    void anAdditionalListenerIsInTheClientServiceAndIsAdvertised() {
         KafkaStack stack = THREE.listener("PARTNERS", 9096, "partners-tls").listener("ANALYTICS", 9095);
         assertThat(env(stack))
                 .containsEntry(
@@ -348,13 +348,13 @@ class KafkaPeersTest {
     }
 
     @Test
-    void noListenersNameMakesTheImagesAskForKeystoreFiles() {
+    void noListenerNameMakesTheImagesRequireKeystoreFiles() {
         KafkaStack stack = THREE.tls("kafka-tls").listener("PARTNERS", 9096, "partners-tls");
         assertThat(env(stack).get("KAFKA_ADVERTISED_LISTENERS")).doesNotContain("SSL://", "SASL_");
     }
 
     @Test
-    void scramAsksClientsForAUserAndNobodyElse() {
+    void scramAuthenticatesOnlyClients() {
         KafkaStack stack = THREE.scram("kafka-users", "alice");
         Map<String, String> scram = new LinkedHashMap<>(env(stack));
         scram.entrySet().removeAll(env(THREE).entrySet());
@@ -417,7 +417,7 @@ class KafkaPeersTest {
     }
 
     @Test
-    void nothingThatSelectsBrokersSelectsTheJobsPodAndThePolicyLetsItIn() {
+    void brokerSelectorsExcludeTheJobAndTheNetworkPolicyAdmitsIt() {
         KafkaStack stack = THREE.scram("kafka-users", "alice");
         Map<String, String> labels =
                 only(stack, Job.class).getSpec().getTemplate().getMetadata().getLabels();

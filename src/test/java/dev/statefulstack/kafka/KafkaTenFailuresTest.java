@@ -168,7 +168,7 @@ class KafkaTenFailuresTest {
     }
 
     @Test
-    void dataIsBesideNoLostAndFoundAndEveryDirectoryCanBeWritten() {
+    void theLogDirectoryAvoidsLostAndFoundAndEveryDirectoryIsWritable() {
         Map<KafkaStack, List<String>> mounts = new LinkedHashMap<>();
         mounts.put(
                 APACHE,
@@ -256,7 +256,7 @@ class KafkaTenFailuresTest {
     }
 
     @Test
-    void noTopicAsksForMoreReplicasThanThereAreBrokers() {
+    void noReplicationFactorExceedsTheBrokerCount() {
         Map<Integer, String> replicas = new LinkedHashMap<>();
         replicas.put(1, "1");
         replicas.put(3, "3");

@@ -6,7 +6,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.Check;
+import dev.statefulstack.manifest.ManifestCheck;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class BaselineTest {
     }
 
     @Test
-    void whatIsKnownIsLeftOutAndCounted() {
+    void knownFindingsAreSilencedAndCounted() {
         LintResult result = lint();
         assertThat(result.findings()).isEmpty();
         assertThat(result.exitCode(Severity.WARNING)).isZero();
@@ -65,7 +65,7 @@ class BaselineTest {
     }
 
     @Test
-    void aLineThatNothingNeedsIsTold() throws IOException {
+    void aStaleLineIsReported() throws IOException {
         Files.writeString(manifest, RulePairs.text(RULE, "right.yaml"));
         LintResult result = lint();
         assertThat(result.findings()).singleElement().satisfies(finding -> {
@@ -168,7 +168,7 @@ class BaselineTest {
     }
 
     private LintResult linting(String... messages) {
-        Check check = all -> {
+        ManifestCheck check = all -> {
             for (String message : messages) {
                 all.documents().get(0).report(Rule.warning("reworded", "why", "source"), "spec", message, "fix");
             }

@@ -68,19 +68,19 @@ class FixesTest {
     }
 
     @Test
-    void aManifestOfAnybodyIsMendedInYaml() {
+    void aThirdPartyManifestGetsAYamlFix() {
         assertThat(fix("Helm"))
                 .isEqualTo("set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR to 1 or less, or run more brokers");
     }
 
     @Test
-    void aManifestOfAStackIsMendedInJava() {
+    void aGeneratedManifestGetsAJavaFix() {
         assertThat(fix("statefulstack")).isEqualTo("call .replicas(n), which computes the replication factors");
     }
 
     /** The texts of every class that reports on manifests, in every branch of it, whether an example reaches it or not. */
     @Test
-    void noRuleOfManifestsSpeaksOfStacksElsewhere() throws IOException {
+    void findingsInThirdPartyManifestsDoNotMentionStacks() throws IOException {
         List<String> fixInJava = new ArrayList<>();
         for (Rule rule : StatefulStack.lint().rules()) {
             fixInJava.add(rule.fixInJava());
@@ -99,7 +99,7 @@ class FixesTest {
             }
         }
         assertThat(looked)
-                .contains("QuorumCheck", "DiscoveryCheck", "SeedsOfNode", "NodeRules", "PodCheck", "ServiceTargets")
+                .contains("QuorumCheck", "DiscoveryCheck", "SeedList", "NodeCheck", "PodCheck", "ServiceTargets")
                 .hasSizeGreaterThan(40);
         assertThat(allowed).hasSizeGreaterThan(20);
         assertThat(found).isEmpty();

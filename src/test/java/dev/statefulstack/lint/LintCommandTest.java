@@ -125,7 +125,7 @@ class LintCommandTest {
     }
 
     @Test
-    void nothingToLookAtIsAFailure() throws IOException {
+    void inputWithoutManifestsIsAFailure() throws IOException {
         write("values.yaml", "replicas: 3\n");
         LintResult result = lint("");
         assertThat(result.failures()).singleElement().asString().endsWith("no manifests found");
@@ -134,7 +134,7 @@ class LintCommandTest {
 
     /** A list in a file of many lines: each address at its own line, and one finding for what is wrong with all. */
     @Test
-    void aFindingStandsAtItsLineAndListsWhatHasTheSameCause() {
+    void aFindingHasItsLineAndMergesTheSameCause() {
         String file = """
                 apiVersion: v1
                 kind: ConfigMap
@@ -167,7 +167,7 @@ class LintCommandTest {
     }
 
     @Test
-    void linksInCirclesEnd() throws IOException {
+    void symlinkCyclesTerminate() throws IOException {
         write("a/set.yaml", SET);
         Files.createSymbolicLink(folder.resolve("a/again"), folder);
         Files.createSymbolicLink(folder.resolve("a/self.yaml"), folder.resolve("a/self.yaml"));
@@ -176,7 +176,7 @@ class LintCommandTest {
     }
 
     @Test
-    void aTemplateIsPassedOverInAFolderAndRefusedWhenItIsNamed() throws IOException {
+    void aTemplateIsSkippedInAFolderAndRejectedWhenNamed() throws IOException {
         write("templates/set.yaml", "{{- if .Values.x }}\nkind: {{ .Values.kind }}\n{{- end }}\n");
         assertThat(lint("").exitCode(Severity.WARNING)).isZero();
         LintResult named = lint("templates/set.yaml");
@@ -236,7 +236,7 @@ class LintCommandTest {
     }
 
     @Test
-    void listsAreUnfoldedAndCustomResourcesPassedOver() {
+    void listsAreExpandedAndCustomResourcesSkipped() {
         String list = "apiVersion: v1\nkind: List\nitems:\n- "
                 + SERVICE.replace("app: db", "app: other").strip().replace("\n", "\n  ") + "\n- "
                 + SET.strip().replace("\n", "\n  ") + "\n";
@@ -272,7 +272,7 @@ class LintCommandTest {
     }
 
     @Test
-    void noTextOfAFileSteersTheTerminal() {
+    void controlCharactersAreEscaped() {
         LintResult result = StatefulStack.lint()
                 .text("x\u001B[2J.yaml", "a: \"\\e\": \"\\e\"\n")
                 .run();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.rules.Checks;
+import dev.statefulstack.rules.GeneralChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,13 +46,13 @@ class LintFuzzTest {
             "a.b.c.d.e.f");
 
     @Property(tries = 1_500)
-    void anyManifestIsLookedAtToTheEnd(@ForAll("manifests") String text) {
+    void noManifestCrashesACheck(@ForAll("manifests") String text) {
         LintResult result = StatefulStack.lint()
                 .text("f.yaml", text)
                 .kubernetesVersion("1.27")
                 .run();
         for (Finding finding : result.findings()) {
-            assertThat(finding.id()).as(finding.what()).isNotEqualTo(Checks.FAILED.id());
+            assertThat(finding.id()).as(finding.what()).isNotEqualTo(GeneralChecks.FAILED.id());
             assertThat(finding.position().line()).isPositive();
         }
         assertThat(result.text(true)).isNotBlank();
@@ -82,7 +82,7 @@ class LintFuzzTest {
                             .run()
                             .findings())
                     .extracting(Finding::id)
-                    .doesNotContain(Checks.FAILED.id());
+                    .doesNotContain(GeneralChecks.FAILED.id());
         }
     }
 

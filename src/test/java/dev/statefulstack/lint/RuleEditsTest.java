@@ -70,7 +70,7 @@ class RuleEditsTest {
                 "--- wrong;+++ right;- port: 2         | :2: nothing above makes 'right'. Write '+++ database.yaml' here",
                 "- port: 2;+ port: 1                   | :1: write '--- wrong' and '+++ database.yaml' above the difference"
             })
-    void aMistakeIsToldWithItsPlace(String lines, String message) {
+    void aMistakeIsReportedWithItsLine(String lines, String message) {
         assertThatThrownBy(() -> edits(lines.split(";", -1)).wrong()).hasMessageContaining("rule.diff" + message);
     }
 }

@@ -54,7 +54,7 @@ class SeveralClustersTest {
     }
 
     @Test
-    void whatAllClustersShareIsToldOnce() {
+    void sharedFilesAreReportedOnce() {
         assertThat(clusters(KAFKA, KAFKA)
                         .text(
                                 "clusters/all.yaml",

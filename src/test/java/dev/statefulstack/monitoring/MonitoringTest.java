@@ -116,7 +116,7 @@ class MonitoringTest {
 
     @ParameterizedTest
     @MethodSource("systems")
-    void anEnvironmentSaysItForAllThatSayNothingElse(StackBase<?> system) {
+    void theEnvironmentsMonitoringIsTheDefaultOfItsStacks(StackBase<?> system) {
         assertThat(Environment.only(system).monitoring(PROMETHEUS).yaml())
                 .isEqualTo(system.monitoring(PROMETHEUS).yaml());
         assertThat(Environment.only(system.withoutMonitoring())
@@ -133,7 +133,7 @@ class MonitoringTest {
     }
 
     @Test
-    void anyOtherServerGetsWhatKubernetesKnows() {
+    void aCustomStackGetsTheKubernetesAlerts() {
         var app = StatefulStack.of("app")
                 .namespace("production")
                 .image("app:1")
@@ -188,7 +188,7 @@ class MonitoringTest {
     }
 
     @Test
-    void importSaysThatItIsMissing() throws Exception {
+    void importReportsThatItIsMissing() throws Exception {
         List<Document> objects = StatefulStack.lint()
                 .text("old.yaml", ETCD.monitoring(PROMETHEUS).yaml())
                 .run()

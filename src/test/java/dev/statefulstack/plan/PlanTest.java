@@ -32,25 +32,25 @@ class PlanTest {
     }
 
     @Test
-    void anAccessFromOutsideSaysHow() {
-        ServicePlan.Outside outside = new ServicePlan.Outside("zk-0", 31090, false, new TreeMap<>());
-        assertThat(ServicePlan.outside("zk-0", Role.ALL, PORTS.get(0), outside).outside())
+    void anExternalServiceNeedsItsExposure() {
+        ServicePlan.ExternalExposure outside = new ServicePlan.ExternalExposure("zk-0", 31090, false, new TreeMap<>());
+        assertThat(ServicePlan.external("zk-0", PodRole.ALL, PORTS.get(0), outside).external())
                 .isEqualTo(outside);
-        assertThatThrownBy(() -> new ServicePlan("zk", ServicePlan.Kind.OUTSIDE, Role.ALL, PORTS))
+        assertThatThrownBy(() -> new ServicePlan("zk", ServicePlan.Kind.EXTERNAL, PodRole.ALL, PORTS))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("zk");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{port:nothing}", "{hots}", "{host"})
-    void aMarkThatMeansNothingFails(String item) {
+    void anUnknownPlaceholderFails(String item) {
         assertThatThrownBy(() -> PeerExpression.of(item).forAll(THREE.members(DNS), PORTS, ","))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(item);
     }
 
     @Test
-    void aTemplateWantsExactlyItsMarks() {
+    void aTemplateRequiresExactlyItsPlaceholders() {
         Template template = Template.of("x.sh", "exec @{run} --id=@{id}\n");
         assertThat(template.fill("run", "/bin/x", "id", "7")).isEqualTo("exec /bin/x --id=7\n");
         assertThatThrownBy(() -> template.fill("run", "/bin/x"))

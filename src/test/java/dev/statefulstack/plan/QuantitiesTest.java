@@ -24,7 +24,7 @@ class QuantitiesTest {
 
     /** fabric8 reads them too, and takes 5 ms more of a cold start. It rounds to 16 digits, which Kubernetes does not. */
     @Property
-    void amountsAreWhatFabric8SaysTheyAre(@ForAll("amounts") String text) {
+    void amountsMatchFabric8(@ForAll("amounts") String text) {
         BigDecimal expected = Quantity.parse(text).getNumericalAmount();
         BigDecimal amount = Objects.requireNonNull(Quantities.parse(text), text);
         assertThat(amount.round(MathContext.DECIMAL32))
@@ -48,13 +48,13 @@ class QuantitiesTest {
     @ParameterizedTest
     @CsvSource({"200GB,200Gi", "4g,4Gi", "10 Gi,10Gi", "1.5tb,1.5Ti", "1500m,1500Mi", "1GiB,1Gi", "64kb,64Ki"})
     void anotherSpellingOfASizeIsUnderstood(String text, String meant) {
-        assertThat(Quantities.meant(text)).isEqualTo(meant);
+        assertThat(Quantities.suggest(text)).isEqualTo(meant);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "GB", "much", "10", "-1GB", "0GB", "1.2.3g", "3 apples", "5Gigs"})
     void whatCouldMeanAnythingIsNotGuessed(String text) {
-        assertThat(Quantities.meant(text)).isNull();
+        assertThat(Quantities.suggest(text)).isNull();
     }
 
     @ParameterizedTest

@@ -83,7 +83,7 @@ class PostgreSqlPlanTest {
                 "apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: a, namespace: production}, spec: {target: {name: shop-tls}}",
                 "apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: shop-tls, namespace: production}"
             })
-    void nobodyHasToCreateASecretThatAnObjectMakes(String maker) throws IOException {
+    void aGeneratedSecretIsNoRequirement(String maker) throws IOException {
         String tls = SHOP.tls("shop-tls").yaml();
         assertThat(plan(SHOP.yaml(), tls)).contains("get secret shop-tls");
         assertThat(plan(SHOP.yaml(), tls + "---\n{" + maker + "}\n"))
@@ -128,7 +128,7 @@ class PostgreSqlPlanTest {
     }
 
     @Test
-    void patronisOwnFileCountsOnlyAtTheFounding() throws IOException {
+    void patronisBootstrapSectionAppliesOnlyOnce() throws IOException {
         String old =
                 "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\ndata: {patroni.yml: 'bootstrap: {dcs: {ttl: 30}} # one'}\n";
         assertThat(plan(old, old.replace("30", "40"))).contains("patronictl edit-config");

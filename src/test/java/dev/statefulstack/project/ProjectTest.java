@@ -197,7 +197,7 @@ public class ProjectTest {
     }
 
     @Test
-    void theFilesOfAStackThatIsGoneGoAndTheUsersStay() throws Exception {
+    void theFilesOfARemovedStackAreDeletedAndUserFilesStay() throws Exception {
         generate(Environment.of("staging", kafka("gone")), Environment.only(kafka("a")));
         Files.writeString(out.resolve("README.md"), "mine");
         Files.writeString(out.resolve("mine.yaml"), "kind: Namespace\n");
@@ -224,7 +224,7 @@ public class ProjectTest {
 
     /** As a run leaves it that was killed between the index and the files. */
     @Test
-    void whatAnInterruptedRunLeavesIsMendedByTheNext() throws Exception {
+    void theNextRunCleansUpAfterAnInterruptedOne() throws Exception {
         generate(Environment.only(kafka("a"), kafka("gone")));
         String whole = Files.readString(out.resolve(".statefulstack"));
         Files.writeString(out.resolve(".statefulstack"), whole + "b.yaml\n");
@@ -234,7 +234,7 @@ public class ProjectTest {
     }
 
     @Test
-    void withErrorsInAnyStackNothingIsWrittenAndAllAreSaid() throws Exception {
+    void withErrorsInAnyStackNothingIsWrittenAndAllAreReported() throws Exception {
         generate(Environment.only(kafka("a")));
         Map<String, String> before = files();
 
@@ -266,7 +266,7 @@ public class ProjectTest {
     }
 
     @Test
-    void whatSeveralEnvironmentsHaveIsSaidOnceWithTheirNames() throws Exception {
+    void aSharedFindingIsReportedOnceWithItsEnvironments() throws Exception {
         ElasticsearchStack search = StatefulStack.elasticsearch("search");
 
         assertThatThrownBy(() -> generate(
@@ -310,7 +310,7 @@ public class ProjectTest {
     }
 
     @Test
-    void findingsOfEnvironmentsThatNobodyAsksForAreNotSaid() throws Exception {
+    void findingsOfUnselectedEnvironmentsAreNotReported() throws Exception {
         given = List.of(
                 Environment.of(
                         "staging", StatefulStack.kafka("a").namespace("staging").replicas(2)),
@@ -411,7 +411,7 @@ public class ProjectTest {
     }
 
     @Test
-    void whenTheLastStackIsGoneItsFilesGo() throws Exception {
+    void removingTheLastStackDeletesItsFiles() throws Exception {
         generate(Environment.only(kafka("a")));
 
         assertThat(generate(Environment.only())).endsWith("0 files, 0 written, 1 deleted");
@@ -420,7 +420,7 @@ public class ProjectTest {
 
     /** As in a project that is not compiled. */
     @Test
-    void whereNobodyGivesAnyStacksNothingIsDeleted() throws Exception {
+    void nothingIsDeletedIfNoStacksAreFound() throws Exception {
         generate(Environment.only(kafka("a")));
 
         assertThatThrownBy(() -> generate())
@@ -513,7 +513,7 @@ public class ProjectTest {
     }
 
     @Test
-    void aTextMayNameWhatNobodyHereMakesButNotWhatAnotherEnvironmentHas() throws Exception {
+    void aStringMayNameAnExternalServiceButNotOneOfAnotherEnvironment() throws Exception {
         generate(
                 Environment.of("staging", kafka("a").namespace("staging")),
                 Environment.of(
@@ -611,7 +611,7 @@ public class ProjectTest {
     }
 
     @Test
-    void aCheckSaysWhatIsMissingChangedAndLeftOverAndWhatMendsIt() throws Exception {
+    void checkReportsMissingChangedAndExtraFilesWithTheFix() throws Exception {
         generate(Environment.of("production", kafka("a"), kafka("gone")));
         Map<String, String> before = files();
 
@@ -629,7 +629,7 @@ public class ProjectTest {
     }
 
     @Test
-    void aManifestByHandFailsTheCheckUnlessItIsKept() throws Exception {
+    void aHandwrittenManifestFailsTheCheckUnlessItIsKept() throws Exception {
         generate(Environment.only(kafka("a")));
         Files.createDirectories(out.resolve("base"));
         Files.writeString(out.resolve("base/namespace.yaml"), "kind: Namespace\n");
@@ -706,7 +706,7 @@ public class ProjectTest {
     }
 
     @Test
-    void aPatternThatIsNoneIsSaid() {
+    void anInvalidPatternIsReported() {
         assertThatThrownBy(() -> project(Given.class).check(target("[a"), ""))
                 .hasMessageContaining("'[a' is not a valid pattern");
     }
@@ -728,7 +728,7 @@ public class ProjectTest {
     }
 
     @Test
-    void whatAProviderThrowsIsSaidWithTheLineAndTheCause() {
+    void aProviderExceptionIsReportedWithLineAndCause() {
         List<String> said = new ArrayList<>();
         assertThatThrownBy(() -> project(Failing.class, WithoutConstructor.class, FailingClass.class, Invalid.class)
                         .print(List.of()))
@@ -744,7 +744,7 @@ public class ProjectTest {
     }
 
     @Test
-    void aListThatIsNullOrHoldsNullIsSaid() {
+    void aNullListOrElementIsReported() {
         given = null;
         assertThatThrownBy(() -> project(Given.class).print(List.of()))
                 .hasMessageContaining("environments() returns null");
@@ -754,7 +754,7 @@ public class ProjectTest {
     }
 
     @Test
-    void anyErrorOfAProviderIsSaidWithItsLine() {
+    void anyErrorOfAProviderIsReportedWithItsLine() {
         assertThatThrownBy(() -> project(Broken.class).print(List.of()))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("the provider throws java.io.IOError")
@@ -769,7 +769,7 @@ public class ProjectTest {
     }
 
     @Test
-    void aNamedProviderThatIsNotThereOrIsNoneIsSaid() {
+    void aMissingOrInvalidNamedProviderIsReported() {
         Sources sources = new Sources(
                 List.of(), List.of("com.example.Nowhere", "java.lang.String"), null, ScriptCache.none(), false);
 
@@ -813,7 +813,7 @@ public class ProjectTest {
     }
 
     @Test
-    void aWrongScriptIsSaidWithItsLine() throws Exception {
+    void aScriptErrorIsReportedWithItsLine() throws Exception {
         Path folder = Files.createDirectories(temp.resolve("scripts"));
         Files.writeString(folder.resolve("a.jsh"), "\nemit(StatefulStack.kafka(\"a\").replica(3));\n");
 
@@ -825,7 +825,7 @@ public class ProjectTest {
     // ---- print
 
     @Test
-    void oneEnvironmentCanBePrintedAndAnUnknownOneIsSaid() throws Exception {
+    void oneEnvironmentCanBePrintedAndAnUnknownOneIsReported() throws Exception {
         given = List.of(Environment.of("staging", kafka("a")), Environment.of("production", kafka("b"), kafka("c")));
 
         assertThat(project(Given.class).print(List.of("production")))

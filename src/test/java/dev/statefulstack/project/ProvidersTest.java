@@ -103,7 +103,7 @@ class ProvidersTest {
     }
 
     @Test
-    void aProviderThatIsNotPublicIsPassedOverAndSaid() throws IOException {
+    void aNonPublicProviderIsSkippedAndReported() throws IOException {
         compile("Hidden", PROVIDER.formatted("class Hidden"));
 
         assertThat(found()).isEmpty();

@@ -128,7 +128,7 @@ public class UsersFilesTest {
 
     @ParameterizedTest
     @EnumSource(Layout.class)
-    void theFilesOfCustomObjectsThatAreGoneAreDeleted(Layout chosen) throws Exception {
+    void theFilesOfRemovedCustomObjectsAreDeleted(Layout chosen) throws Exception {
         layout = chosen;
         generate(PLAIN);
         Map<String, String> without = files();

@@ -16,7 +16,7 @@ class RabbitMqPlanTest {
 
     /** New nodes need the names of all, and the others have read theirs. */
     @Test
-    void moreNodesRestartNobody() {
+    void scalingUpRestartsNoPod() {
         String five = THREE.replicas(5).yaml();
         assertThat(five).contains("nodes.5 = rabbit@rabbitmq-4.rabbitmq-headless.production.svc.cluster.local");
         assertThat(commands(THREE.yaml(), five))

@@ -160,7 +160,7 @@ class ModelWalkerModelTest {
                     listed.add(level.getName());
                 }
                 for (Field field : fields(level)) {
-                    String byHabit = ModelField.byHabit(field).toString();
+                    String byHabit = ModelField.byConvention(field).toString();
                     if (!ModelField.byAnnotations(field).toString().equals(byHabit)) {
                         irregular.add(level.getName());
                     }

@@ -190,7 +190,7 @@ class ModelWalkerTest {
     }
 
     @Test
-    void anAdditionalPropertyStandsWhereAFieldOfItsNameWouldStand() {
+    void anAdditionalPropertyIsSortedLikeAField() {
         StatefulSetSpec spec = new StatefulSetSpec();
         spec.setServiceName("kafka-headless");
         spec.setReplicas(3);
@@ -321,7 +321,7 @@ class ModelWalkerTest {
     }
 
     @Test
-    void aNumberThatJsonDoesNotKnowIsRefused() {
+    void aNumberThatIsInvalidInJsonIsRejected() {
         assertThatThrownBy(() -> ModelWalker.walk(custom(Map.of("a", Double.NaN))))
                 .hasMessageEndingWith("at a: NaN is not a valid JSON number. Use a finite one.");
         assertThatThrownBy(() -> ModelWalker.walk(custom(Map.of("a", new AtomicInteger(1)))))

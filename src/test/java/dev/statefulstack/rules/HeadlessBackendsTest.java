@@ -89,7 +89,7 @@ class HeadlessBackendsTest {
             }
         }
         Report report = new Report();
-        Checks.runAll(new Inventory(Document.reportingTo(report, documents), null));
+        GeneralChecks.runAll(new Inventory(Document.reportingTo(report, documents), null));
         return report.findings();
     }
 }

@@ -44,7 +44,7 @@ class MonitorRulesTest {
             prod  | selector: {}, endpoints: [{targetPort: 80}] | WARNING monitor-port-missing
             prod  | endpoints: [{port: patched}] | ''
             """)
-    void aMonitorIsHeldAgainstItsServices(String namespace, String spec, String found) throws Exception {
+    void aMonitorIsCheckedAgainstItsServices(String namespace, String spec, String found) throws Exception {
         String yaml = SERVER + "metadata: {name: scrape, namespace: " + namespace + "}\nspec: {" + spec + "}\n";
 
         assertThat(StatefulStack.lint().text("all.yaml", yaml).run().findings().stream()

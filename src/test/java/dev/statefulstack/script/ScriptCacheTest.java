@@ -170,7 +170,7 @@ class ScriptCacheTest {
                 "Supplier<Boolean> there = () -> Files.exists(Path.of(\"INPUT\"));\n"
                         + "\nStatefulStack.kafka(\"kafka\").replicas(there.get() ? 3 : 2).yaml();"
             })
-    void anExceptionIsToldAsIfTheScriptHadBeenCompiled(String statements) throws Exception {
+    void anExceptionIsReportedAsIfTheScriptHadBeenCompiled(String statements) throws Exception {
         Path input = Files.writeString(temporary.resolve("input"), "text");
         write("System.out.println(\"once\");\n" + GOOD + "\n" + statements.replace("INPUT", input.toString()));
         assertThat(run(cache).exitCode).isZero();

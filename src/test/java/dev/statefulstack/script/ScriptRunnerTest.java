@@ -186,7 +186,7 @@ class ScriptRunnerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("remarks")
-    void aRemarkIsSaidAndTheDocumentsAreWritten(String what, String script, List<String> said) throws IOException {
+    void aWarningIsPrintedAndTheDocumentsAreWritten(String what, String script, List<String> said) throws IOException {
         Outcome outcome = run(script);
 
         assertThat(outcome.err).contains(said);

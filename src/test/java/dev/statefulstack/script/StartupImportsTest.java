@@ -26,7 +26,7 @@ class StartupImportsTest {
     }
 
     @Test
-    void aTypeWithAnImportOfItsOwnStandsBeforeThatOfThePackage() {
+    void aSingleTypeImportWinsOverAWildcardImport() {
         assertThat(StartupImports.of("Probe.http(\"app\", \"/\")"))
                 .containsExactly("import dev.statefulstack.plan.Probe;", "import io.fabric8.kubernetes.api.model.*;");
     }

@@ -104,7 +104,7 @@ class AdmittedClientsTest {
     }
 
     @Test
-    void aConfigMapStandsForThePodsThatReadIt() {
+    void anAddressInAConfigMapCountsForItsReaders() {
         String job = JOB.replaceAll("env: .*]", "envFrom: [{configMapRef: {name: urls}}]");
         String map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: urls}, data: {DB: db.prod.svc}}";
 

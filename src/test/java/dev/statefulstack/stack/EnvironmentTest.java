@@ -65,7 +65,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void aMissingStackIsSaidAtOnce() {
+    void aNullStackFailsImmediately() {
         assertThatThrownBy(() -> Environment.of("staging", (AnyStack) null))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("'staging'");

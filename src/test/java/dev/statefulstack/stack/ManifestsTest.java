@@ -132,7 +132,7 @@ class ManifestsTest {
     }
 
     @Test
-    void errorsOfAllStacksAreToldTogether() {
+    void errorsOfAllStacksAreReportedTogether() {
         assertThat(findings(KAFKA.replicas(2), EVENTS.storage("x")))
                 .extracting(Finding::id)
                 .containsExactly("kafka-two-voters", "quantity-illegal");

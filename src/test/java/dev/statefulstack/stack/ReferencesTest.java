@@ -41,7 +41,7 @@ class ReferencesTest {
     }
 
     @Test
-    void theAddressOfTheSharedBaseIsAnErrorThatSaysWhatToType() {
+    void theAddressOfTheSharedBaseIsAnErrorWithAFix() {
         List<Finding> errors = errors(OURS, ORDERS.env("BOOTSTRAP_SERVERS", KAFKA.clientView()));
 
         assertThat(errors).hasSize(1);
@@ -67,7 +67,7 @@ class ReferencesTest {
 
     /** Each call is one finding, whatever becomes of it in the manifests. */
     @Test
-    void textsAreReferencesWhereverTheyStand() {
+    void addressesInAnyStringAreReferences() {
         String members = String.join(",", KAFKA.clientView().members());
 
         assertThat(errors(
@@ -171,7 +171,7 @@ class ReferencesTest {
     }
 
     @Test
-    void aStackByItselfKnowsNoEnvironment() {
+    void referencesOfASingleStackAreNotValidated() {
         CustomStack orders = ORDERS.env("BOOTSTRAP_SERVERS", KAFKA.clientView());
 
         assertThat(Manifests.of(orders).findings()).isEqualTo(orders.manifests().findings());

@@ -103,7 +103,7 @@ class RequirementsTest {
     }
 
     @Test
-    void aCertificateSaysItsNamesAndWhatTheServerReads() {
+    void aCertificateListsItsNamesAndRequiredKeys() {
         Requirement secret = only(KAFKA.tls("kafka-tls"), Kind.SECRET);
 
         assertThat(secret.value()).isEqualTo("kubernetes.io/tls");
@@ -189,7 +189,7 @@ class RequirementsTest {
     }
 
     @Test
-    void filesSayWhereTheyAre() {
+    void mountedKeysShowTheirPaths() {
         AnyStack mongo = StatefulStack.of("mongo")
                 .namespace("production")
                 .image("mongo:8.0")
@@ -236,7 +236,7 @@ class RequirementsTest {
     }
 
     @Test
-    void whatSeveralEnvironmentsNeedAlikeIsListedOnce() {
+    void aSharedRequirementIsListedOnce() {
         Map<String, List<Requirement>> environments = new LinkedHashMap<>();
         for (String name : List.of("dev", "staging", "production")) {
             KafkaStack kafka = KAFKA.namespace(name).scram("kafka-users", "orders");

@@ -35,7 +35,7 @@ class SharedOptionsTest {
     }
 
     @Test
-    void everythingThatIsSaidOnceIsAsIfEachStackHadSaidIt() {
+    void environmentOptionsEqualTheSameStackOptions() {
         Environment shared = Environment.only(KAFKA, ORDERS)
                 .label("cost-center", "42")
                 .annotation("team", "data")
@@ -65,7 +65,7 @@ class SharedOptionsTest {
     }
 
     @Test
-    void whatAStackSaysItselfWins() {
+    void stackOptionsOverrideEnvironmentOptions() {
         KafkaStack own = KAFKA.label("team", "streams")
                 .priorityClass("low")
                 .storage("10Gi", "slow")
@@ -98,7 +98,7 @@ class SharedOptionsTest {
     }
 
     @Test
-    void aMistakeIsToldOnceAndNamesTheCall() {
+    void aMistakeIsReportedOnceAndNamesTheCall() {
         List<Finding> errors =
                 errors(Environment.only(KAFKA, ORDERS).pullSecret("Hub").registry("https://harbor.example.com"));
 
@@ -129,7 +129,7 @@ class SharedOptionsTest {
     }
 
     @Test
-    void aRegistryStandsInPlaceOfPublicHosts() {
+    void aMirrorReplacesPublicRegistries() {
         Environment environment = Environment.only(
                         KAFKA,
                         ORDERS,
@@ -173,7 +173,7 @@ class SharedOptionsTest {
     }
 
     @Test
-    void onOpenShiftNoPodNamesAUserAndNobodyAsksForOne() throws ReflectiveOperationException {
+    void onOpenShiftNoUserIdIsSetOrRequired() throws ReflectiveOperationException {
         SoftAssertions softly = new SoftAssertions();
         for (Map.Entry<String, StackBase<?>> golden : Golden.all().entrySet()) {
             Environment environment = Environment.only(golden.getValue());
@@ -253,14 +253,14 @@ class SharedOptionsTest {
     }
 
     @Test
-    void withoutAPolicyNobodyIsKeptOut() {
+    void withoutAPolicyNoClientIsBlocked() {
         assertThat(KAFKA.clientsFrom("shop").withoutNetworkPolicy().findings())
                 .extracting(Finding::id)
                 .contains("option-without-effect");
     }
 
     @Test
-    void anAddressOfAnotherDomainIsToldFrom() {
+    void anAddressInAnotherDomainIsReported() {
         assertThat(ORDERS.clusterDomain("k8s.internal").findings())
                 .extracting(Finding::id)
                 .contains("client-of-other-domain");

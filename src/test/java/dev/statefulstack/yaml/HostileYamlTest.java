@@ -69,7 +69,7 @@ class HostileYamlTest {
 
     @Test
     void aHugeFileIsRefusedUnread() {
-        YamlText read = YamlReader.read("f.yaml", new byte[100 << 20]);
+        ParsedFile read = YamlReader.read("f.yaml", new byte[100 << 20]);
         assertThat(read.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.LIMIT);
             assertThat(problem.what()).isEqualTo("the file is larger than the limit of 64 MiB");
@@ -79,7 +79,7 @@ class HostileYamlTest {
     @Test
     void theLargestFilesTakeSeconds() {
         // A reader whose time grew faster than the size would need hours for this part of the limit.
-        int size = YamlReader.mostBytes() / 16;
+        int size = YamlReader.maxBytes() / 16;
         for (String content : List.of("---\n", "a: 1\n", "x", "#\n", "a,", "a: &a b\n", "'", "- \n", "k: v\n---\n")) {
             String text = content.repeat(size / content.length());
             assertThat(problems(text)).hasSizeLessThanOrEqualTo(Limits.PROBLEMS + 1);
@@ -114,7 +114,7 @@ class HostileYamlTest {
 
     @Property(tries = 5_000)
     void anyTextOfYamlsMarksIsReadOrRefused(@ForAll("marks") String text) {
-        YamlText read = YamlReader.read("f.yaml", text);
+        ParsedFile read = YamlReader.read("f.yaml", text);
         assertThat(read.problems()).allSatisfy(problem -> {
             assertThat(problem.position().line()).isPositive();
             assertThat(problem.position().column()).isPositive();

@@ -50,7 +50,7 @@ enum Readers {
 
         @Override
         List<Node> read(String text) {
-            YamlText read = YamlReader.read("f.yaml", text);
+            ParsedFile read = YamlReader.read("f.yaml", text);
             // An empty map is {}, and what begins with a brace is JSON to older versions of kubectl.
             assertThat(read.problems()).allMatch(problem -> problem.kind() == YamlProblem.Kind.LOOSE_JSON);
             return read.documents().stream()

@@ -25,7 +25,7 @@ class SourcesTest {
     }
 
     private static List<YamlDocument> documents(byte[] bytes) {
-        YamlText text = YamlReader.read("x.yaml", bytes);
+        ParsedFile text = YamlReader.read("x.yaml", bytes);
         assertThat(text.problems()).isEmpty();
         return text.documents();
     }

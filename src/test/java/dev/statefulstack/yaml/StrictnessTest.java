@@ -99,7 +99,7 @@ class StrictnessTest {
         return List.copyOf(LOOSE.entrySet());
     }
 
-    private static String value(YamlText text) {
+    private static String value(ParsedFile text) {
         return Nodes.text(text.documents().get(0).root(), "k");
     }
 
@@ -115,7 +115,7 @@ class StrictnessTest {
     @ParameterizedTest
     @MethodSource("read")
     void whatKubectlReadsIsRead(Map.Entry<String, String> sample) {
-        YamlText text = YamlReader.read("f", sample.getKey());
+        ParsedFile text = YamlReader.read("f", sample.getKey());
         assertThat(text.problems()).isEmpty();
         assertThat(value(text)).isEqualTo(sample.getValue());
     }
@@ -134,7 +134,7 @@ class StrictnessTest {
     @ParameterizedTest
     @MethodSource("loose")
     void jsonThatOnlyNewerKubectlsReadIsReadAndNamed(Map.Entry<String, String> sample) {
-        YamlText text = YamlReader.read("f", sample.getKey());
+        ParsedFile text = YamlReader.read("f", sample.getKey());
         assertThat(value(text)).isEqualTo("v");
         assertThat(text.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.LOOSE_JSON);

@@ -65,7 +65,7 @@ class YamlLayoutTest {
     }
 
     @Test
-    void aSeparatorStandsBetweenDocumentsOnly() {
+    void aSeparatorIsWrittenOnlyBetweenDocuments() {
         assertThat(yaml(map("a", 1), map("b", 2), map("c", 3))).isEqualTo("""
                 a: 1
                 ---

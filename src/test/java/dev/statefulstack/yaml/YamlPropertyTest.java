@@ -37,7 +37,7 @@ class YamlPropertyTest {
     }
 
     @Property
-    void anyStringThatStandsPlainIsAStringToKubernetes(@ForAll("strings") String text) {
+    void anyUnquotedStringIsAStringToKubernetes(@ForAll("strings") String text) {
         assertThat(!YamlStringsTest.isPlainValue(text) || GoYaml.takesForString(text))
                 .isTrue();
         assertThat(!YamlStringsTest.isPlainKey(text) || GoYaml.takesForString(text))

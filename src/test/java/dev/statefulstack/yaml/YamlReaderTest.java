@@ -139,7 +139,7 @@ class YamlReaderTest {
                 ---
                 kind: Service
                 """;
-        YamlText read = read(text);
+        ParsedFile read = read(text);
         MapNode first = read.documents().get(0).root();
         assertThat(first.position()).isEqualTo(at(2, 1));
         assertThat(first.entries().get(1).key().position()).isEqualTo(at(3, 1));
@@ -161,7 +161,7 @@ class YamlReaderTest {
 
     @Test
     void theLastOfTwoEqualKeysWinsAndIsReported() {
-        YamlText read = read("a: 1\nb: 2\na: 3\n\"a\": 4\n");
+        ParsedFile read = read("a: 1\nb: 2\na: 3\n\"a\": 4\n");
         assertThat(only(read).entries())
                 .extracting(entry -> ((ScalarNode) entry.value()).text())
                 .containsExactly("4", "2");
@@ -198,7 +198,7 @@ class YamlReaderTest {
         assertThat(read("---\n# nothing\n---\na: 1\n--- # comment\nb: 2\n---\n").documents())
                 .hasSize(2);
         assertThat(read("a: |\n  ---\n  x\n").documents()).hasSize(1);
-        YamlText bad = read("a: 1\n--- b: 2\nc: 3\n");
+        ParsedFile bad = read("a: 1\n--- b: 2\nc: 3\n");
         assertThat(bad.documents()).hasSize(2);
         assertThat(bad.problems())
                 .extracting(YamlProblem::toString)
@@ -217,14 +217,14 @@ class YamlReaderTest {
 
     @Test
     void whatFollowsAnEndMarkIsIgnored() {
-        YamlText read = read("a: 1\n...\nno: yaml: here\n---\nb: 2\n");
+        ParsedFile read = read("a: 1\n...\nno: yaml: here\n---\nb: 2\n");
         assertThat(read.documents()).hasSize(2);
         assertThat(read.problems()).isEmpty();
     }
 
     @Test
     void anErrorLeavesTheOtherDocumentsAlone() {
-        YamlText read = read("a: 1\n---\na: [1\n---\nb: 2\n");
+        ParsedFile read = read("a: 1\n---\na: [1\n---\nb: 2\n");
         assertThat(read.documents()).hasSize(2);
         assertThat(read.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.SYNTAX);
@@ -234,13 +234,13 @@ class YamlReaderTest {
 
     @Test
     void helmsCommentNamesTheTemplate() {
-        YamlText read = read("---\n# Source: kafka/templates/set.yaml\n# more\na: 1\n---\nb: 2\n");
+        ParsedFile read = read("---\n# Source: kafka/templates/set.yaml\n# more\na: 1\n---\nb: 2\n");
         assertThat(read.documents()).extracting(YamlDocument::template).containsExactly("kafka/templates/set.yaml", "");
     }
 
     @Test
     void aTemplateIsCalledOneAndOnlyOnce() {
-        YamlText read = read("a: 1\n---\n{{- if .Values.x }}\nkind: {{ .Values.y }}\n{{- end }}\n---\nx: {{ .y }}\n");
+        ParsedFile read = read("a: 1\n---\n{{- if .Values.x }}\nkind: {{ .Values.y }}\n{{- end }}\n---\nx: {{ .y }}\n");
         assertThat(read.documents()).hasSize(1);
         assertThat(read.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.TEMPLATE);
@@ -291,7 +291,7 @@ class YamlReaderTest {
     void bytesThatAreNoUtf8AreReportedWhereTheyStand() {
         byte[] bytes = "a: ü\nb: x_y\n".getBytes(StandardCharsets.UTF_8);
         bytes[bytes.length - 3] = (byte) 0xC3;
-        YamlText read = YamlReader.read("f.yaml", bytes);
+        ParsedFile read = YamlReader.read("f.yaml", bytes);
         assertThat(read.documents()).isEmpty();
         assertThat(read.problems())
                 .extracting(YamlProblem::toString)
@@ -302,18 +302,18 @@ class YamlReaderTest {
         return new Position("f.yaml", line, column);
     }
 
-    private static YamlText read(String text) {
+    private static ParsedFile read(String text) {
         return YamlReader.read("f.yaml", text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String problem(String text) {
-        YamlText read = read(text);
+        ParsedFile read = read(text);
         assertThat(read.documents()).isEmpty();
         assertThat(read.problems()).hasSize(1);
         return read.problems().get(0).toString();
     }
 
-    private static MapNode only(YamlText read) {
+    private static MapNode only(ParsedFile read) {
         assertThat(read.documents()).hasSize(1);
         return read.documents().get(0).root();
     }
@@ -323,7 +323,7 @@ class YamlReaderTest {
         return value instanceof ListNode list ? list.items().get(0) : value;
     }
 
-    private static List<String> texts(YamlText read) {
+    private static List<String> texts(ParsedFile read) {
         return only(read).entries().stream()
                 .map(entry -> entry.key().text() + "=" + ((ScalarNode) entry.value()).text())
                 .toList();

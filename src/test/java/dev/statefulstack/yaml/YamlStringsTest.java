@@ -45,7 +45,7 @@ class YamlStringsTest {
     }
 
     @Test
-    void whatStandsPlainIsAStringToKubernetes() {
+    void unquotedStringsAreStringsToKubernetes() {
         assertThat(KnownStrings.all().filter(YamlStringsTest::isPlainValue)).allMatch(GoYaml::takesForString);
         assertThat(KnownStrings.all().filter(YamlStringsTest::isPlainKey)).allMatch(GoYaml::takesForString);
     }

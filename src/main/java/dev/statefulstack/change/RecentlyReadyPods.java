@@ -1,0 +1,46 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.manifest.Document;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.Workload;
+import java.util.List;
+
+/**
+ * Pods that are ready, but not yet for {@code minReadySeconds}. From Kubernetes 1.37 on, an update of a {@code Parallel}
+ * StatefulSet replaces them all at once. Source: pkg/controller/statefulset/stateful_set_control.go
+ * updateStatefulSetAfterInvariantEstablished.
+ */
+final class RecentlyReadyPods {
+    private RecentlyReadyPods() {}
+
+    /**
+     * Adds a wait before the rollout if there are such pods. It does so for every Kubernetes version, because the version is
+     * rarely known and waiting is harmless.
+     *
+     * @param stored the StatefulSet with its status
+     */
+    static Verdict waitFor(Verdict rollout, Document stored) {
+        Workload set = new Workload(stored);
+        int ready = Nodes.integer(stored.root(), 0, "status", "readyReplicas");
+        int available = Nodes.integer(stored.root(), 0, "status", "availableReplicas");
+        int seconds = Nodes.integer(stored.root(), 0, "spec", "minReadySeconds");
+        int unavailable = set.replicas() - available;
+        if (!set.isParallel() || seconds == 0 || ready <= available || unavailable < 2) {
+            return rollout;
+        }
+        Action wait = Actions.await(
+                stored,
+                "wait",
+                "statefulset/" + set.name(),
+                "--for=jsonpath={.status.availableReplicas}=" + ready,
+                "--timeout=" + (seconds + 600L) + "s");
+        Remedy remedy = rollout.remedy()
+                .before(
+                        "Wait until the ready pods of " + stored + " have been ready for " + seconds + " s.",
+                        // kubectl waits for an exact number, and the other pods may or may not become ready.
+                        ready == set.replicas() ? List.of(wait) : List.of());
+        String what = rollout.what() + "\nbut wait first: " + unavailable
+                + " pods are not available yet, and Kubernetes 1.37 and newer replaces all of those at once";
+        return new Verdict(rollout.effect(), rollout.rule(), rollout.spot(), what, remedy, rollout.pods());
+    }
+}

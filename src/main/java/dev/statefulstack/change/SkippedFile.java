@@ -1,0 +1,51 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.tree.Position;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A file or document next to the manifests that is not compared, such as a Helm template or a Kustomize patch.
+ *
+ * @param file its path, relative to the manifests' folder
+ * @param position where it starts
+ * @param what what it is, and how to see its effect
+ * @param content its content if it affects what is applied; otherwise empty
+ * @param isOpaque whether its effect can change although its content does not
+ */
+record SkippedFile(String file, Position position, String what, String content, boolean isOpaque) {
+    private boolean affectsCluster(Map<String, String> others) {
+        return isOpaque || (!content.isEmpty() && !content.equals(others.get(file)));
+    }
+
+    /**
+     * A skipped file in a comparison of two versions.
+     *
+     * @param affectsCluster whether it may change the cluster in a way that the plan does not show
+     */
+    record Compared(SkippedFile skipped, boolean affectsCluster) {}
+
+    /** Merges the skipped files of both versions. The new version of a file wins. */
+    static List<Compared> of(List<SkippedFile> before, List<SkippedFile> after) {
+        Map<String, String> old = parts(before);
+        Map<String, String> now = parts(after);
+        List<Compared> all = new ArrayList<>();
+        for (SkippedFile aside : after) {
+            all.add(new Compared(aside, aside.affectsCluster(old)));
+        }
+        for (SkippedFile aside : before) {
+            if (!now.containsKey(aside.file())) {
+                all.add(new Compared(aside, aside.affectsCluster(now)));
+            }
+        }
+        return all;
+    }
+
+    private static Map<String, String> parts(List<SkippedFile> asides) {
+        Map<String, String> parts = new HashMap<>();
+        asides.forEach(aside -> parts.merge(aside.file(), aside.content(), (one, other) -> one.isEmpty() ? other : one));
+        return parts;
+    }
+}

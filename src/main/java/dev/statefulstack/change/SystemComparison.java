@@ -1,0 +1,54 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.manifest.Workload;
+import dev.statefulstack.tree.MapNode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A system's rules for {@code plan}: what a change between two versions means for its members. */
+public interface SystemComparison {
+    /** The rules that its verdicts use. By default, those that its class declares. */
+    default List<Rule> rules() {
+        return Rule.in(getClass());
+    }
+
+    /** Whether the StatefulSet's pods are members of the system. If so, the rules for unknown systems do not apply. */
+    boolean owns(Workload set);
+
+    /** Whether the system reports image downgrades of its StatefulSets itself. */
+    default boolean checksDowngrades() {
+        return true;
+    }
+
+    /**
+     * What scaling one of the system's StatefulSets requires.
+     *
+     * @return null if only the general scaling rules apply
+     */
+    @Nullable
+    ScaleContract scaling(StatefulSetPair set, Versions versions);
+
+    /** What a StatefulSet with another name must set to reuse the volumes of this one; empty for nothing. */
+    default String identity(Workload set) {
+        return "";
+    }
+
+    /** The stack option that gives each StatefulSet an Argo CD sync wave, as source code; empty if there is none. */
+    default String waves() {
+        return "";
+    }
+
+    /** What to change in a StatefulSet that the system owns after its cluster has bootstrapped; empty for nothing. */
+    default String onceRunning(Workload set) {
+        return "";
+    }
+
+    /** The credentials that the container may have; none where it does not belong to the system. */
+    default List<Credential> credentials(Workload workload, MapNode container) {
+        return List.of();
+    }
+
+    /** Reports changes that put data or the quorum at risk. */
+    void check(Versions versions, Verdicts verdicts);
+}

@@ -1,0 +1,117 @@
+package dev.statefulstack.custom;
+
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.Group;
+import dev.statefulstack.rules.QuorumRules;
+import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.ProcessValidator;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the options of a custom stack. */
+final class CustomValidator {
+    private static final Rule STORAGE_WITHOUT_PATH =
+            Rule.fatal("storage-without-path", "an unmounted volume stores no data", "statefulstack");
+    private static final Rule PATH_WITHOUT_STORAGE = Rule.fatal(
+            "path-without-storage",
+            "the size in a volumeClaimTemplate is immutable, so there is no default",
+            "kubernetes/kubernetes pkg/apis/apps/validation/validation.go ValidateStatefulSetUpdate");
+    private static final Rule ORDERED_QUORUM = Rule.warning(
+            "quorum-started-in-order",
+            "a member that needs a quorum to become ready waits forever, because later members start only after it is ready",
+            "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go processReplica");
+    private static final Rule LIVENESS_QUORUM = Rule.warning(
+            "quorum-liveness",
+            "if the probe needs a quorum, losing the quorum also restarts the surviving members",
+            "statefulstack");
+
+    private final Settings settings;
+    private final Options options;
+    private final Report report;
+
+    CustomValidator(Settings settings, Report report) {
+        this.settings = settings;
+        this.options = settings.options();
+        this.report = report;
+    }
+
+    void run() {
+        ProcessValidator process = new ProcessValidator(settings, report, Group.Kind.STATEFUL);
+        storage(process);
+        process.run();
+        process.seconds(options.setting(CustomOptions.MIN_READY));
+        process.program(options.setting(CustomOptions.BEFORE_STOP));
+        if (options.find(CustomOptions.MAJORITY) != null) {
+            majority(process);
+        }
+    }
+
+    private void add(Rule rule, @Nullable Setting<?> about, String what, String fix) {
+        report.add(settings.finding(rule, about, what, fix));
+    }
+
+    private void storage(ProcessValidator process) {
+        Setting<String> data = options.setting(CustomOptions.DATA);
+        Setting<?> storage = settings.storageSetting();
+        if (data != null && data.value() != null) {
+            process.mountPath(data, data.value());
+        }
+        if (storage != null && data == null) {
+            add(
+                    STORAGE_WITHOUT_PATH,
+                    storage,
+                    ".data(path) is missing, so the volume is not mounted",
+                    "call .data(\"/var/lib/" + settings.name() + "\") with the directory that the image writes to");
+        } else if (data != null && storage == null) {
+            add(
+                    PATH_WITHOUT_STORAGE,
+                    data,
+                    ".storage(size) is missing, so the volume has no size",
+                    "call .storage(\"10Gi\")");
+        }
+    }
+
+    /** Validates the number of voting members. */
+    static void majority(Settings settings, Report report) {
+        Setting<Integer> setting = settings.replicasSetting();
+        Integer members = setting == null ? null : setting.value();
+        if (members == null) {
+            return;
+        }
+        if (members == 2) {
+            report.add(settings.finding(
+                    QuorumRules.TOO_SMALL,
+                    setting,
+                    "the quorum has 2 voting members",
+                    "use .replicas(3), or .replicas(1) for development"));
+        } else if (members > 0 && members % 2 == 0) {
+            report.add(settings.finding(
+                    QuorumRules.EVEN,
+                    setting,
+                    "the quorum has " + members + " voting members",
+                    "use .replicas(" + (members - 1) + ") or .replicas(" + (members + 1) + ")"));
+        }
+    }
+
+    private void majority(ProcessValidator process) {
+        majority(settings, report);
+        Setting<Boolean> inOrder = options.setting(CustomOptions.IN_ORDER);
+        if (inOrder != null && settings.replicas() > 1) {
+            add(
+                    ORDERED_QUORUM,
+                    inOrder,
+                    "members start in order, but need a quorum",
+                    "remove the call, or allow this rule if readiness does not need a quorum");
+        }
+        Setting<?> liveness = process.livenessLikeReadiness();
+        if (liveness != null) {
+            add(
+                    LIVENESS_QUORUM,
+                    liveness,
+                    "the liveness probe is the same as the readiness probe",
+                    "use a liveness probe that only checks that the process responds, or remove it");
+        }
+    }
+}

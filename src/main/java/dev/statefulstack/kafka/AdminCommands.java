@@ -1,0 +1,205 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.change.Action;
+import dev.statefulstack.change.Actions;
+import dev.statefulstack.change.Kubectl;
+import dev.statefulstack.change.Operation;
+import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.function.BiConsumer;
+
+/**
+ * Builds the commands that run Kafka's CLI tools in a broker's pod. They connect to the inter-broker listener with the broker's
+ * own certificate and credentials, so users need no admin account.
+ */
+final class AdminCommands {
+    private static final String CLIENT_PROPERTIES = "/tmp/client.properties";
+
+    private final Server broker;
+    private final String pod;
+    private final ListenerAddress listener;
+    private final String protocol;
+
+    AdminCommands(Server broker) {
+        this(broker, broker.set().firstPod());
+    }
+
+    AdminCommands(Server broker, String pod) {
+        this.broker = broker;
+        this.pod = pod;
+        listener = listener(broker);
+        protocol = broker.protocol(listener.name());
+    }
+
+    private static ListenerAddress listener(Server broker) {
+        String name = broker.setting(ConfigKey.INTER_BROKER_LISTENER).toUpperCase(Locale.ROOT);
+        List<ListenerAddress> all = broker.advertised();
+        for (ListenerAddress listener : all) {
+            if (listener.name().equals(name)) {
+                return listener;
+            }
+        }
+        return all.isEmpty() ? new ListenerAddress("PLAINTEXT", "localhost", "9092") : all.get(0);
+    }
+
+    private boolean isPlaintext() {
+        return protocol.equals("PLAINTEXT");
+    }
+
+    /** A sentence to append to a step's title if the user must provide credentials; otherwise empty. */
+    String manualLoginHint() {
+        return protocol.startsWith("SASL") && clientProperties().isEmpty()
+                ? " First write an admin user's client properties to " + CLIENT_PROPERTIES + " in " + pod + "."
+                : "";
+    }
+
+    /** Prepends the action that writes the tools' client properties. */
+    List<Action> loggedIn(List<Action> actions) {
+        List<Action> all = login();
+        for (Action action : actions) {
+            all.add(all.isEmpty() ? action : action.needingPrevious());
+        }
+        return all;
+    }
+
+    /**
+     * A single command that writes no file: bash passes the client properties by process substitution. A literal password in the
+     * manifest is not copied into the command; the tool then fails with its own error.
+     */
+    List<String> singleCommand(String tool, String... arguments) {
+        List<String> words = words(tool, arguments);
+        List<String> lines = isPlaintext() ? List.of() : clientProperties();
+        if (lines.isEmpty() || lines.stream().anyMatch(AdminCommands::holdsPassword)) {
+            return words;
+        }
+        StringJoiner config = new StringJoiner(" ").add("security.protocol=" + protocol);
+        lines.forEach(line -> config.add(Kubectl.word(line)));
+        return List.of("bash", "-c", String.join(" ", words).replace(CLIENT_PROPERTIES, "<(printf '%s\\n' " + config + ")"));
+    }
+
+    private static boolean holdsPassword(String line) {
+        return line.startsWith("sasl.jaas.config=") && !line.contains("${");
+    }
+
+    private List<Action> login() {
+        List<Action> actions = new ArrayList<>();
+        List<String> lines = isPlaintext() ? List.of() : clientProperties();
+        if (!lines.isEmpty()) {
+            List<String> input = new ArrayList<>(List.of("security.protocol=" + protocol));
+            input.addAll(lines);
+            actions.add(exec(List.of("sh", "-c", "cat > " + CLIENT_PROPERTIES), input));
+        }
+        return actions;
+    }
+
+    /** The listener's keystore, truststore and SASL settings, as client properties. */
+    private List<String> clientProperties() {
+        String own = KafkaConfig.PREFIX + "LISTENER_NAME_" + listener.name() + "_";
+        List<String> lines = new ArrayList<>();
+        for (MapNode variable : Nodes.maps(broker.container(), "env")) {
+            String name = Nodes.text(variable, "name");
+            String key = name.startsWith(own)
+                    ? name.substring(own.length())
+                    : name.startsWith(KafkaConfig.PREFIX + "CONFIG_PROVIDERS")
+                            ? name.substring(KafkaConfig.PREFIX.length())
+                            : "";
+            if (key.startsWith("SSL_KEYSTORE") || key.startsWith("SSL_TRUSTSTORE") || key.startsWith("CONFIG")) {
+                lines.add(key.toLowerCase(Locale.ROOT).replace('_', '.') + "=" + Nodes.text(variable, "value"));
+            } else if (key.equals("PLAIN_SASL_JAAS_CONFIG")) {
+                lines.add("sasl.mechanism=PLAIN");
+                lines.add("sasl.jaas.config=" + Nodes.text(variable, "value"));
+            }
+        }
+        return lines;
+    }
+
+    /** A tool's command line, for a message. */
+    String printed(String tool, String... arguments) {
+        return Actions.printed(loggedIn(List.of(call(tool, arguments))));
+    }
+
+    /** Runs a tool. It needs {@link #loggedIn}. */
+    Action call(String tool, String... arguments) {
+        return exec(words(tool, arguments), List.of());
+    }
+
+    private List<String> words(String tool, String... arguments) {
+        boolean unregisters = tool.equals("kafka-cluster");
+        List<String> words = new ArrayList<>();
+        words.add(ImageFamily.APACHE.equals(broker.contract()) ? "/opt/kafka/bin/" + tool + ".sh" : tool);
+        if (unregisters) {
+            words.add("unregister");
+        }
+        words.add("--bootstrap-server");
+        if (isPlaintext()) {
+            words.add("localhost:" + listener.port());
+        } else {
+            // The host name that the certificate covers.
+            words.add(listener.host().replace("$(POD_NAME)", pod) + ":" + listener.port());
+            // Up to 4.1 this tool has its own name for the option. Source: KIP-1147.
+            words.add(unregisters ? "--config" : "--command-config");
+            words.add(CLIENT_PROPERTIES);
+        }
+        words.addAll(List.of(arguments));
+        return words;
+    }
+
+    /** The steps that reassign all partitions to these brokers. {@code add} schedules each before or after the apply. */
+    void reassign(String ids, BiConsumer<String, List<Action>> add) {
+        Action topics = shell(line("kafka-topics", "--list") + " > /tmp/topics.txt"
+                + " && sed \"s/.*/{\\\"topic\\\":\\\"&\\\"}/\" /tmp/topics.txt | paste -sd, -"
+                + " | sed \"s/.*/{\\\"version\\\":1,\\\"topics\\\":[&]}/\" > /tmp/topics.json");
+        String generate = line(
+                "kafka-reassign-partitions",
+                "--topics-to-move-json-file",
+                "/tmp/topics.json",
+                "--broker-list",
+                ids,
+                "--generate");
+        Action plan = shell(generate + " > /tmp/plan.txt && tail -n 1 /tmp/plan.txt | tee /tmp/moves.json");
+        add.accept(
+                "Generate a partition reassignment to brokers " + ids + ", and review it." + manualLoginHint(),
+                loggedIn(List.of(topics, plan)));
+        add.accept("Execute the reassignment.", List.of(move("--execute").repeatedWhile("existing partition assignment")));
+        add.accept(
+                "Repeat this until all reassignments are completed. It also removes replication throttles.",
+                List.of(move("--verify").repeatedWhile("still in progress").failedIf(" rather than ")));
+    }
+
+    /** The tool rejects an empty plan, which is what a cluster without topics gets. */
+    private Action move(String option) {
+        return call("kafka-reassign-partitions", "--reassignment-json-file", "/tmp/moves.json", option)
+                .needingPrevious()
+                .doneIf("reassignment list cannot be empty");
+    }
+
+    /**
+     * Upgrades each feature to the release's level, except kraft.version, which would make the quorum dynamic irreversibly.
+     * Source: KIP-584, KIP-1022; tested on Kafka 4.4.0.
+     */
+    Action raiseFeatures(String release) {
+        // Up to 4.2, the tool requires a bootstrap server even for this. Source: KAFKA-19749.
+        String mapping = line("kafka-features", "version-mapping", "--release-version", release);
+        return shell(line("kafka-features", "upgrade") + " $(" + mapping
+                + " | sed \"/^kraft/d; s/ .*//; s/^/--feature /\")");
+    }
+
+    /** A tool's command line, quoted for a script. */
+    private String line(String tool, String... arguments) {
+        return String.join(
+                " ", words(tool, arguments).stream().map(Kubectl::word).toList());
+    }
+
+    private Action shell(String script) {
+        return exec(List.of("sh", "-c", script), List.of());
+    }
+
+    private Action exec(List<String> program, List<String> input) {
+        Action action = Actions.of(broker.set(), new Operation.Exec(pod, broker.text("name"), program, input));
+        return manualLoginHint().isEmpty() ? action : action.manual();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Identity;
+import dev.statefulstack.plan.Member;
+import dev.statefulstack.plan.PeerExpression;
+import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The external addresses: advertised listeners, Service ports and the bootstrap address. All are computed here, because
+ * the usual failure is an advertised host or port that no Service serves.
+ */
+final class ExternalAddresses {
+    /** The name of the listener's port. */
+    static final String PORT = "external";
+
+    static final String LISTENER = "EXTERNAL";
+
+    /** Replaces the node id in the names of the bootstrap Service and host. */
+    static final String BOOTSTRAP = "bootstrap";
+
+    /** The variable reference that Kubernetes expands to the broker's node id. */
+    static final String NODE_ID_REFERENCE = "$(KAFKA_NODE_ID)";
+
+    private final Settings settings;
+    private final ExternalAccess access;
+    private final int port;
+
+    private ExternalAddresses(Settings settings, ExternalAccess access) {
+        this.settings = settings;
+        this.access = access;
+        this.port = settings.options().get(KafkaOptions.EXTERNAL_PORT);
+    }
+
+    /** Null if the stack has no external access. */
+    static @Nullable ExternalAddresses of(Settings settings) {
+        ExternalAccess access = settings.options().find(KafkaOptions.EXTERNAL);
+        return access == null ? null : new ExternalAddresses(settings, access);
+    }
+
+    /** The advertised listener. Kubernetes expands the node id and pod name, so one string serves all brokers. */
+    String advertised(Identity brokers) {
+        Member self = new Member(NODE_ID_REFERENCE, "$(" + Env.POD_NAME + ")", "");
+        Integer first = access.firstPort();
+        // Kubernetes cannot add numbers, so the port is a prefix followed by the node id.
+        String ownPort = first == null ? Integer.toString(port) : prefix(first, brokers.firstOrdinal()) + NODE_ID_REFERENCE;
+        return LISTENER + "://" + host(access, self) + ":" + ownPort;
+    }
+
+    /** The bootstrap address for external clients. */
+    String bootstrap() {
+        Integer first = access.firstPort();
+        return host(access, bootstrapMember(settings.name())) + ":" + (first == null ? port : first - 1);
+    }
+
+    /** The DNS names for the certificate: a wildcard if only the first label differs, otherwise every name. */
+    List<String> certificateNames(List<Identity> brokers) {
+        String host = access.host();
+        int dot = host.indexOf('.');
+        if (dot > 0 && host.lastIndexOf('{') < dot && host.indexOf('{') >= 0) {
+            return List.of("*" + host.substring(dot));
+        }
+        Set<String> names = new LinkedHashSet<>();
+        names.add(host(access, bootstrapMember(settings.name())));
+        for (Identity identity : brokers) {
+            identity.members(settings.dns()).forEach(member -> names.add(host(access, member)));
+        }
+        return List.copyOf(names);
+    }
+
+    /** The bootstrap Service, and one Service per broker. */
+    List<ServicePlan> services(List<Identity> brokers) {
+        List<ServicePlan> accesses = new ArrayList<>();
+        Integer first = access.firstPort();
+        accesses.add(access(brokers.get(0), bootstrapMember(settings.name()), null, first == null ? null : first - 1));
+        Integer next = first;
+        for (Identity identity : brokers) {
+            for (Member member : identity.members(settings.dns())) {
+                accesses.add(access(identity, member, member.name(), next));
+                next = next == null ? null : next + 1;
+            }
+        }
+        return accesses;
+    }
+
+    private ServicePlan access(Identity brokers, Member member, @Nullable String pod, @Nullable Integer nodePort) {
+        Member outside = new Member(member.id(), member.name(), host(access, member));
+        Map<String, String> annotations = new TreeMap<>();
+        access.annotations()
+                .forEach((key, text) ->
+                        annotations.put(key, PeerExpression.of(text).forOne(outside, List.of())));
+        return ServicePlan.external(
+                service(settings.name(), member.id()),
+                brokers.role(),
+                port(port),
+                new ServicePlan.ExternalExposure(pod, nodePort, access.keepsClientAddress(), annotations));
+    }
+
+    /** A client port, so the NetworkPolicy treats it like the internal one. */
+    static Port port(int number) {
+        return new Port(PORT, number, Port.Role.CLIENT, "tcp");
+    }
+
+    /** The name of a per-broker Service, or of the bootstrap Service. */
+    static String service(String stack, String id) {
+        return stack + "-" + PORT + "-" + id;
+    }
+
+    /** A pseudo member that fills {@code {id}} and {@code {name}} for the bootstrap address. */
+    static Member bootstrapMember(String stack) {
+        return new Member(BOOTSTRAP, stack + "-" + BOOTSTRAP, "");
+    }
+
+    /** A broker's external host name. */
+    static String host(ExternalAccess access, Member member) {
+        return access.firstPort() == null ? PeerExpression.of(access.host()).forOne(member, List.of()) : access.host();
+    }
+
+    /** The port's digits without the trailing node id. */
+    private static String prefix(int port, int id) {
+        String text = Integer.toString(port);
+        return text.substring(0, text.length() - Integer.toString(id).length());
+    }
+}

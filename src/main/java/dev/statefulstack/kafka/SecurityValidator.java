@@ -1,0 +1,180 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.Names;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.Option;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Validates the options for listeners, TLS and SASL. */
+final class SecurityValidator extends ChecksBase {
+    private static final Rule LISTENER_NAME = Rule.fatal(
+            "kafka-listener-name-illegal",
+            "the listener name becomes part of environment variable names, and the images require keystore files"
+                    + " if it contains a protocol name",
+            "apache/kafka and confluentinc/kafka-images, configure; kafka.docker.KafkaDockerWrapper");
+    private static final Rule CERTIFICATES_WITHOUT_TLS = Rule.fatal(
+            "kafka-client-certificates-without-tls",
+            "client certificates (mTLS) need a TLS listener",
+            "Apache Kafka documentation: ssl.client.auth");
+    private static final Rule SCRAM_USER = Rule.fatal(
+            "kafka-scram-user-illegal",
+            "the user name is a key of the Secret and an argument of kafka-configs.sh",
+            "apimachinery pkg/util/validation/validation.go IsConfigMapKey; kafka-configs.sh --entity-name");
+    private static final Rule SCRAM_WITHOUT_TLS = Rule.warning(
+            "kafka-scram-without-tls",
+            "anyone who captures the traffic can brute-force passwords offline, and can read all data",
+            "Apache Kafka documentation, SASL/SCRAM: security considerations");
+    private static final Rule PLAIN_USER = Rule.fatal(
+            "kafka-plain-user-illegal",
+            "the user name is a key of the Secret, and part of Kafka's JAAS configuration",
+            "apimachinery pkg/util/validation/validation.go IsConfigMapKey; Apache Kafka documentation, SASL/PLAIN");
+    private static final Rule PLAIN_WITHOUT_TLS = Rule.warning(
+            "kafka-plain-without-tls",
+            "SASL/PLAIN sends the password in clear text, so anyone on the network path can read it",
+            "Apache Kafka documentation, SASL/PLAIN: use it with TLS");
+    private static final Rule LISTENER_WITHOUT_USERS = Rule.warning(
+            "kafka-listener-without-users",
+            "this listener does not authenticate clients, so without ACLs anyone who can reach its port has full"
+                    + " access",
+            "Apache Kafka documentation: listener.security.protocol.map");
+
+    SecurityValidator(Settings settings, Report report) {
+        super(settings, report);
+    }
+
+    void run() {
+        listeners();
+        scram();
+        plain();
+        members();
+    }
+
+    private void listeners() {
+        for (Setting<KafkaOptions.ExtraListener> setting : settings.options().given(KafkaOptions.LISTENER)) {
+            KafkaOptions.ExtraListener extra = setting.get();
+            listenerName(setting, extra.name());
+            if (extra.secret() != null) {
+                objectName(setting, extra.secret());
+            }
+        }
+        for (Option<String> option : List.of(KafkaOptions.CLIENT_TLS, KafkaOptions.INTERNAL_TLS)) {
+            Setting<String> setting = settings.options().setting(option);
+            if (setting != null && setting.value() != null) {
+                objectName(setting, setting.value());
+            }
+        }
+        Setting<Boolean> certificates = settings.options().setting(KafkaOptions.CLIENT_CERTIFICATES);
+        if (certificates != null && settings.options().setting(KafkaOptions.CLIENT_TLS) == null) {
+            add(
+                    CERTIFICATES_WITHOUT_TLS,
+                    certificates,
+                    "the listener CLIENT is plaintext",
+                    "call .clientTls(\"" + settings.name() + "-tls\") with a Secret that holds tls.crt, tls.key and"
+                            + " ca.crt");
+        }
+    }
+
+    private void scram() {
+        Setting<KafkaOptions.Scram> setting = settings.options().setting(KafkaOptions.SCRAM);
+        KafkaOptions.Scram scram = setting == null ? null : setting.value();
+        if (setting == null || scram == null) {
+            return;
+        }
+        secretName(setting, scram.secret());
+        users(SCRAM_USER, setting, scram.users());
+        for (Setting<KafkaOptions.ExtraListener> listener : settings.options().given(KafkaOptions.LISTENER)) {
+            add(
+                    LISTENER_WITHOUT_USERS,
+                    listener,
+                    setting + " authenticates clients on CLIENT and EXTERNAL only",
+                    "move these clients to the listener CLIENT, or .allow(\"kafka-listener-without-users\", reason)");
+        }
+        unencrypted(SCRAM_WITHOUT_TLS, setting);
+    }
+
+    private void plain() {
+        Setting<KafkaOptions.Plain> setting = settings.options().explicit(KafkaOptions.PLAIN);
+        KafkaOptions.Plain plain = setting == null ? null : setting.value();
+        if (setting == null || plain == null || plain.equals(KafkaOptions.Plain.NONE)) {
+            return;
+        }
+        secretName(setting, plain.secret());
+        users(PLAIN_USER, setting, setting.texts(1));
+        unencrypted(PLAIN_WITHOUT_TLS, setting);
+    }
+
+    private void members() {
+        Setting<KafkaOptions.MemberPasswords> setting = settings.options().explicit(KafkaOptions.MEMBER_PASSWORDS);
+        KafkaOptions.MemberPasswords members = setting == null ? null : setting.value();
+        if (setting != null && members != null && !members.equals(KafkaOptions.MemberPasswords.NONE)) {
+            secretName(setting, members.secret());
+        }
+    }
+
+    private void users(Rule rule, Setting<?> setting, List<String> users) {
+        if (users.isEmpty()) {
+            add(rule, setting, "there is no user", "add a user name, such as \"alice\", after the Secret");
+        }
+        Set<String> seen = new HashSet<>();
+        for (String user : users) {
+            if (user.isEmpty() || !Names.isLabelValue(user)) {
+                add(
+                        rule,
+                        setting,
+                        "'" + user + "' is not a valid user name",
+                        "use up to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit");
+            } else if (!seen.add(user)) {
+                add(rule, setting, "'" + user + "' appears twice", "list each user once");
+            }
+        }
+    }
+
+    private void unencrypted(Rule rule, Setting<?> setting) {
+        if (settings.options().setting(KafkaOptions.CLIENT_TLS) == null) {
+            add(
+                    rule,
+                    setting,
+                    "the listener CLIENT is not encrypted",
+                    "call .clientTls(\"" + settings.name() + "-tls\") too");
+        }
+    }
+
+    private void listenerName(Setting<?> setting, String name) {
+        String problem = null;
+        if (!isListenerName(name)) {
+            problem = "'" + name + "' is not a valid listener name";
+        } else if (Listener.RESERVED.contains(name)) {
+            problem = "the name " + name + " is reserved";
+        } else if (name.endsWith("SSL")) {
+            problem = "'" + name + "' ends in SSL";
+        }
+        if (problem != null) {
+            add(
+                    LISTENER_NAME,
+                    setting,
+                    problem,
+                    "use 2 to " + Names.PORT
+                            + " upper-case letters or digits, starting with a letter, that describe the clients, such as ANALYTICS");
+        }
+    }
+
+    /**
+     * At least two upper-case letters or digits, starting with a letter, and short enough for a port name. Kafka
+     * accepts any name, such as {@code TLS1}. Source: apache/kafka SocketServerConfigs listenerListToEndPoints.
+     */
+    private static boolean isListenerName(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if ((c < 'A' || c > 'Z') && (i == 0 || c < '0' || c > '9')) {
+                return false;
+            }
+        }
+        return name.length() >= 2 && name.length() <= Names.PORT;
+    }
+}

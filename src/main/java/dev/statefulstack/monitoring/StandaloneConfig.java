@@ -1,0 +1,79 @@
+package dev.statefulstack.monitoring;
+
+import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.plan.Monitor;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.tree.ListNode;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.yaml.Json;
+import dev.statefulstack.yaml.YamlWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The configuration for a Prometheus without the Operator. Targets get the Operator's labels, so that the queries are the same. */
+final class StandaloneConfig {
+    private static final String META = "__meta_kubernetes_";
+
+    private StandaloneConfig() {}
+
+    static ConfigData of(Plan plan, Monitor monitor, List<String> services) {
+        List<Object> jobs = new ArrayList<>();
+        for (Monitor.Endpoint endpoint : monitor.endpoints()) {
+            jobs.add(job(plan, endpoint, services));
+        }
+        Map<String, String> files = new TreeMap<>();
+        files.put("scrape.yaml", text("scrape_configs", jobs));
+        files.put("rules.yaml", text("groups", monitor.ruleGroups()));
+        return new ConfigData(plan.labels().stack() + "-prometheus", files).inPlace();
+    }
+
+    private static Object job(Plan plan, Monitor.Endpoint endpoint, List<String> services) {
+        String namespace = plan.target().namespace();
+        Map<String, @Nullable Object> job =
+                Json.object("job_name", namespace + "/" + plan.labels().stack() + "/" + endpoint.port());
+        if (endpoint.target() != null) {
+            job.put("metrics_path", Monitor.Endpoint.PROBE);
+            job.put("params", endpoint.parameters());
+        }
+        job.put(
+                "kubernetes_sd_configs",
+                List.of(Json.object("role", "endpointslice", "namespaces", Json.object("names", List.of(namespace)))));
+        job.put(
+                "relabel_configs",
+                List.of(
+                        keep("service_name", String.join("|", services)),
+                        keep("endpointslice_port_name", endpoint.port()),
+                        label("namespace", "namespace"),
+                        label("service_name", "service"),
+                        label("pod_name", "pod")));
+        return job;
+    }
+
+    private static Object keep(String source, String pattern) {
+        return Json.object("source_labels", List.of(META + source), "regex", pattern, "action", "keep");
+    }
+
+    private static Object label(String source, String name) {
+        return Json.object("source_labels", List.of(META + source), "target_label", name);
+    }
+
+    private static String text(String key, List<Object> items) {
+        return YamlWriter.write(List.of(new MapNode(List.of(new MapNode.Entry(key, node(items))))));
+    }
+
+    private static Node node(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            List<MapNode.Entry> entries = new ArrayList<>();
+            map.forEach((key, each) -> entries.add(new MapNode.Entry(String.valueOf(key), node(each))));
+            return new MapNode(entries);
+        }
+        return value instanceof List<?> list
+                ? new ListNode(list.stream().map(StandaloneConfig::node).toList())
+                : ScalarNode.string(String.valueOf(value));
+    }
+}

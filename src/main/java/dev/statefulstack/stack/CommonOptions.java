@@ -1,0 +1,126 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.plan.Client;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.plan.Placement;
+import dev.statefulstack.plan.Prometheus;
+import dev.statefulstack.plan.Toleration;
+import dev.statefulstack.plan.PrometheusSettings;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The options that every stack has. */
+final class CommonOptions {
+    static final Option<String> NAME = Option.of("name");
+    static final Option<String> NAMESPACE = Option.of("namespace");
+    static final Option<String> CLUSTER_DOMAIN = Option.of("clusterDomain");
+    static final Option<String> KUBERNETES_VERSION = Option.of("kubernetesVersion");
+    static final Option<Integer> REPLICAS = Option.of("replicas");
+    static final Option<Integer> FIRST_ORDINAL = Option.of("firstOrdinal");
+    static final Option<String> IMAGE = Option.of("image");
+    static final Option<Disk> STORAGE = Option.of("storage");
+    static final Option<Cpu> CPU = Option.of("cpu");
+    static final Option<String> MEMORY = Option.of("memory");
+    static final Option<Env> ENV = Option.of("env");
+    static final Option<Env> ENV_FROM_SECRET = ENV.called("envFromSecret");
+    static final Option<Env> ENV_FROM_CONFIG_MAP = ENV.called("envFromConfigMap");
+    static final Option<String> KEEP_CONFIG_MAP = Option.of("keepConfigMap");
+
+    /** ConfigMap names that others reference, and that may belong to this stack: see {@link ConfigReaders}. */
+    static final Option<String> READ_BY_OTHERS = Option.of("readByOthers");
+
+    /** Records {@code without...} calls that had nothing to remove. */
+    static final Option<String> NOTHING_TO_REMOVE = Option.of("without");
+
+    static final Option<KeyValue> LABEL = Option.of("label");
+    static final Option<KeyValue> ANNOTATION = Option.of("annotation");
+    static final Option<KeyValue> POD_ANNOTATION = Option.of("podAnnotation");
+    static final Option<String> SERVICE_ACCOUNT = Option.of("serviceAccount");
+    static final Option<KeyValue> NODE_SELECTOR = Option.of("nodeSelector");
+    static final Option<Toleration> TOLERATION = Option.of("toleration");
+    static final Option<Placement.ZoneSpread> ZONES = Option.of("zoneSpread");
+    static final Option<String> PULL_SECRET = Option.of("pullSecret");
+    static final Option<String> PRIORITY_CLASS = Option.of("priorityClass");
+    static final Option<Boolean> BUDGET = Option.of("disruptionBudget");
+    static final Option<Boolean> NETWORK_POLICY = Option.of("networkPolicy");
+    static final Option<Client> CLIENTS = Option.of("clientsFrom");
+    static final Option<BitnamiRelease> RELEASE = Option.of("takesOver");
+    static final Option<Issuer> ISSUER = Option.of("certificateFrom");
+
+    /** Empty if the stack opts out of its environment's monitoring. */
+    static final Option<Optional<PrometheusSettings>> MONITORING = Option.holding("monitoring", "settings", CommonOptions::namesOf);
+
+    static final Option<Edit<?>> EDIT = Option.of("edit");
+    static final Option<KeyValue> ALLOW = Option.of("allow");
+
+    /** This option and the next three exist only on environments. */
+    static final Option<String> STORAGE_CLASS = Option.of("storageClass");
+
+    static final Option<String> REGISTRY = Option.of("registry");
+    static final Option<KeyValue> SINGLE_REGISTRY = Option.of("registry");
+    static final Option<Boolean> EXTERNAL_SECRETS = Option.of("externalSecrets");
+    static final Option<Boolean> OPEN_SHIFT = Option.of("openShift");
+
+    static final Option<Boolean> DEVELOPMENT = Option.of("development");
+
+    /** The stack as it was before {@link DevelopmentShape} shrank it. */
+    static final Option<StackBase<?>> FULL_SIZE = Option.of("development");
+
+    /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */
+    private static final List<Option<?>> MERGED =
+            List.of(LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY);
+
+    /** A volume's size and StorageClass; null for the default StorageClass. */
+    record Disk(String size, @Nullable String storageClass) {}
+
+    /** A CPU request and limit; null for no limit. */
+    record Cpu(String request, @Nullable String limit) {}
+
+    /** A change to one generated object. */
+    record Edit<T extends HasMetadata>(Class<T> type, String name, Consumer<? super T> change) {}
+
+    private CommonOptions() {}
+
+    /** The value of {@link #MONITORING}. */
+    @SuppressWarnings("NullableOptional") // null stands for a null argument, as in all options
+    static @Nullable Optional<PrometheusSettings> monitoring(@Nullable Prometheus prometheus) {
+        PrometheusSettings watcher = PrometheusSettings.of(prometheus);
+        return watcher == null ? null : Optional.of(watcher);
+    }
+
+    private static List<String> namesOf(Optional<PrometheusSettings> monitoring) {
+        List<String> names = new ArrayList<>();
+        monitoring.ifPresent(watcher -> {
+            watcher.labels().keySet().forEach(key -> names.add("label " + key));
+            watcher.alertLabels().keySet().forEach(key -> names.add("alertLabel " + key));
+            watcher.disabledAlerts().forEach(alert -> names.add("withoutAlert " + alert));
+            watcher.namespaces().forEach(namespace -> names.add("scrapedFrom " + namespace));
+        });
+        // This is the default, so the first call may not have set it.
+        names.remove("scrapedFrom monitoring");
+        return names;
+    }
+
+    static boolean isMerged(Option<?> option) {
+        return MERGED.contains(option);
+    }
+
+    /** Adds the shared defaults. Changing one changes users' manifests, and restarts their pods. */
+    static Options withDefaults(Options options) {
+        return options.orElse(NAMESPACE, "default")
+                .orElse(CLUSTER_DOMAIN, "cluster.local")
+                .orElse(KUBERNETES_VERSION, KubernetesVersion.DEFAULT)
+                .orElse(REPLICAS, 3)
+                .orElse(FIRST_ORDINAL, 0)
+                .orElse(ZONES, Placement.ZoneSpread.PREFERRED)
+                .orElse(BUDGET, true)
+                .orElse(NETWORK_POLICY, true);
+    }
+}

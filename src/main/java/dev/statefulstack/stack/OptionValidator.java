@@ -1,0 +1,463 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.Client;
+import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Identity;
+import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.plan.SecretKeys;
+import dev.statefulstack.plan.Toleration;
+import dev.statefulstack.plan.PrometheusSettings;
+import dev.statefulstack.rules.AmountRules;
+import dev.statefulstack.rules.EnvRules;
+import dev.statefulstack.rules.NameRules;
+import java.math.BigDecimal;
+import java.util.List;
+
+/** Validates each of the options that all stacks share. */
+final class OptionValidator extends ChecksBase {
+    private static final Rule NULL =
+            Rule.fatal("null-argument", "manifests cannot be generated from a missing value", "statefulstack");
+    private static final Rule TEXT = Rule.fatal(
+            "text-not-unicode",
+            "an unpaired surrogate or a NUL character cannot be passed to a process",
+            "Unicode, surrogate pairs; execve(2)");
+    private static final Rule NAMESPACE_DEFAULT = Rule.info(
+            "namespace-default",
+            "the namespace is part of every member's DNS name, so changing it later creates a new cluster",
+            "statefulstack");
+    private static final Rule SECRET = Rule.info(
+            "secret-name-unusual",
+            "the argument is a Secret name; a password passed here would appear in the manifests, and the pods would not start",
+            "statefulstack");
+    private static final Rule REPLICAS = Rule.fatal(
+            "replicas-out-of-range",
+            "a stack needs at least one member, and thousands are most likely a typo",
+            "statefulstack");
+    private static final Rule ORDINAL = Rule.fatal(
+            "first-ordinal-out-of-range",
+            "ordinals are non-negative 32-bit integers",
+            "kubernetes/kubernetes pkg/apis/apps/validation/validation.go ValidateStatefulSetSpec");
+    private static final Rule VERSION = Rule.fatal(
+            "kubernetes-version-unknown",
+            "the manifests depend on the version, and Kubernetes before " + KubernetesVersion.FLOOR
+                    + " lacks spec.ordinals and the PVC retention policy",
+            "kubernetes/enhancements KEP-3335, KEP-1847");
+    static final Rule ORDINAL_LABEL = Rule.fatal(
+            "pod-index-label-missing",
+            "without the label, the variable is empty, so all members get the same ID",
+            "kubernetes/enhancements KEP-4017");
+    private static final Rule LABEL =
+            Rule.fatal("label-illegal", "the API server rejects it", "apimachinery pkg/util/validation/validation.go");
+    private static final Rule ALERT_LABEL = Rule.fatal(
+            "alert-label-illegal",
+            "Prometheus 2 rejects all alerting rules of the stack",
+            "prometheus/common model/labels.go, LabelNameRE");
+    private static final Rule LABEL_COMPUTED = Rule.fatal(
+            "label-computed",
+            "selectors and tools depend on this label, and a StatefulSet's selector is immutable",
+            "statefulstack");
+    static final Rule IMAGE = Rule.fatal("image-illegal", "no node can pull it", "distribution/reference grammar");
+
+    /** Far above the newest version, so a higher number is a typo. */
+    private static final int NEWEST_MINOR = 99;
+
+    private static final String LABEL_GRAMMAR =
+            "use up to 63 lower-case letters, digits and dashes, beginning and ending with a letter or digit";
+
+    private final Options options;
+
+    OptionValidator(Settings settings, Report report) {
+        super(settings, report);
+        this.options = settings.options();
+    }
+
+    @Override
+    boolean isStackIndependent() {
+        return true;
+    }
+
+    static void check(Settings settings, boolean hasStatefulSets, Report report) {
+        OptionValidator checks = new OptionValidator(settings, report);
+        checks.arguments();
+        checks.names(hasStatefulSets);
+        checks.members();
+        checks.amounts();
+        checks.env();
+        checks.missed();
+        checks.labels();
+        checks.placement();
+        checks.monitoring();
+    }
+
+    private void arguments() {
+        for (Setting<?> setting : options.everything()) {
+            if (setting.value() == null) {
+                add(NULL, setting, "an argument is null", "pass a value, or remove the call");
+            }
+            if (setting.isExplicit() && setting.value() instanceof Env.SecretKey secret) {
+                secretName(setting, secret.secret());
+                key(setting, secret.secret(), secret.key());
+            }
+            if (setting.isExplicit() && setting.value() instanceof SecretKeys keys) {
+                passwords(setting, keys);
+            }
+            for (Object argument : setting.arguments()) {
+                if (argument instanceof String text && !Names.isUnicode(text)) {
+                    add(TEXT, setting, "a string contains an unpaired surrogate", "remove the invalid character");
+                } else if (argument instanceof Env.SecretKey secret) {
+                    new ClientValidator(settings, report).secret(setting, secret);
+                }
+            }
+        }
+    }
+
+    /**
+     * Secrets are usually named after their stack or their content. Any other single word is a valid name, but may be a password or a user
+     * name passed by mistake.
+     */
+    private void passwords(Setting<?> setting, SecretKeys keys) {
+        String stack = settings.name();
+        for (Env.SecretKey key : keys.secretKeys()) {
+            String name = key.secret();
+            if (Names.isLabel(name)
+                    && !name.contains("-")
+                    && !key.key().endsWith(".crt")
+                    && !name.matches("auth|credentials|keys|passwords?|secrets?|users")
+                    && !stack.contains(name)
+                    && !name.contains(stack)) {
+                add(
+                        SECRET,
+                        setting,
+                        "the pods need a Secret named '" + name + "'",
+                        "create it before the first apply: statefulstack requirements shows how. If '" + name
+                                + "' is a password or a user name, pass the name of the Secret that contains it instead");
+                return;
+            }
+        }
+    }
+
+    private void names(boolean hasStatefulSets) {
+        Setting<String> name = options.setting(CommonOptions.NAME);
+        if (name != null && name.value() != null) {
+            name(name, name.value(), hasStatefulSets);
+        }
+        for (Setting<String> namespace : options.given(CommonOptions.NAMESPACE)) {
+            String value = namespace.get();
+            if (!Names.isLabel(value)) {
+                add(NameRules.ILLEGAL, namespace, "'" + value + "' is not a valid namespace", LABEL_GRAMMAR);
+            } else if (value.equals("default")) {
+                add(
+                        NAMESPACE_DEFAULT,
+                        namespace,
+                        "the namespace is 'default'",
+                        "call .namespace(name) with the namespace of this environment");
+            }
+        }
+        for (Setting<String> domain : options.given(CommonOptions.CLUSTER_DOMAIN)) {
+            String value = domain.get();
+            if (!Names.isSubdomain(value)) {
+                add(
+                        NameRules.ILLEGAL,
+                        domain,
+                        "'" + value + "' is not a valid DNS domain",
+                        "use the kubelet's clusterDomain, such as cluster.local, without leading or trailing dots");
+            }
+        }
+        for (Setting<String> version : options.given(CommonOptions.KUBERNETES_VERSION)) {
+            version(version, version.get());
+        }
+        for (Setting<String> image : options.given(CommonOptions.IMAGE)) {
+            image(image, image.get());
+        }
+    }
+
+    private void name(Setting<String> name, String value, boolean hasStatefulSets) {
+        String headless = Identity.headless(value);
+        if (hasStatefulSets && value.length() > Names.STATEFUL_SET) {
+            add(
+                    NameRules.SET_TOO_LONG,
+                    name,
+                    "'" + value + "' has " + value.length() + " characters",
+                    "use at most " + Names.STATEFUL_SET);
+        } else if (!Names.isServiceName(value)) {
+            add(
+                    NameRules.ILLEGAL,
+                    name,
+                    "'" + value + "' is not a valid name for a Service",
+                    "use lower-case letters, digits and dashes, beginning with a letter, not ending with a dash");
+        } else if (headless.length() > Names.LABEL) {
+            add(
+                    NameRules.ILLEGAL,
+                    name,
+                    "'" + headless + "' is too long for a Service",
+                    "use a name of at most " + (value.length() + Names.LABEL - headless.length()) + " characters");
+        }
+    }
+
+    private void version(Setting<String> version, String value) {
+        KubernetesVersion parsed = KubernetesVersion.parse(value);
+        if (parsed == null || parsed.minor() > NEWEST_MINOR) {
+            add(VERSION, version, "'" + value + "' is not a valid Kubernetes version", "use a version such as \"1.28\"");
+        } else if (!parsed.isAtLeast(KubernetesVersion.FLOOR)) {
+            add(VERSION, version, value + " is older than " + KubernetesVersion.FLOOR, "upgrade the cluster first");
+        }
+    }
+
+    private void members() {
+        Integer replicas = options.find(CommonOptions.REPLICAS);
+        Integer first = options.find(CommonOptions.FIRST_ORDINAL);
+        if (replicas == null || first == null) {
+            return;
+        }
+        Setting<Integer> replicasSetting = options.setting(CommonOptions.REPLICAS);
+        Setting<Integer> firstSetting = options.setting(CommonOptions.FIRST_ORDINAL);
+        if (replicasSetting != null && (replicas < 1 || replicas > Identity.MAX_REPLICAS)) {
+            add(REPLICAS, replicasSetting, "the replica count is " + replicas, "use a number from 1 to " + Identity.MAX_REPLICAS);
+        } else if (firstSetting != null && (first < 0 || first > Integer.MAX_VALUE - replicas)) {
+            add(
+                    ORDINAL,
+                    firstSetting,
+                    "the ordinals would be " + first + " to " + ((long) first + replicas - 1),
+                    "use a first ordinal of 0 or more, small enough that all ordinals fit in 32 bits");
+        }
+    }
+
+    private void amounts() {
+        for (Setting<CommonOptions.Disk> disk : options.given(CommonOptions.STORAGE)) {
+            CommonOptions.Disk value = disk.get();
+            bytes(disk, value.size(), "100Gi");
+            if (value.storageClass() != null && !Names.isStorageClass(value.storageClass())) {
+                illegalName(disk, value.storageClass());
+            }
+        }
+        for (Setting<String> memory : options.given(CommonOptions.MEMORY)) {
+            bytes(memory, memory.get(), "4Gi");
+        }
+        for (Setting<CommonOptions.Cpu> cpu : options.given(CommonOptions.CPU)) {
+            cpu(cpu, cpu.get());
+        }
+    }
+
+    private void bytes(Setting<?> setting, String text, String example) {
+        String fix = AmountRules.sizeFix(text, example);
+        Long bytes = Quantities.parseBytes(text);
+        if (bytes == null) {
+            add(AmountRules.ILLEGAL, setting, "'" + text + "' is not a positive, whole number of bytes", fix);
+        } else if (Quantities.lacksUnit(bytes)) {
+            add(AmountRules.UNIT, setting, "'" + text + "' is " + Counts.of(bytes, "byte"), fix);
+        }
+    }
+
+    private void cpu(Setting<CommonOptions.Cpu> setting, CommonOptions.Cpu cpu) {
+        BigDecimal request = cores(setting, cpu.request(), true);
+        if (cpu.limit() != null) {
+            BigDecimal limit = cores(setting, cpu.limit(), false);
+            if (request.signum() > 0 && limit.signum() > 0 && request.compareTo(limit) > 0) {
+                add(
+                        AmountRules.OVER_LIMIT,
+                        setting,
+                        "the request " + cpu.request() + " is above the limit " + cpu.limit(),
+                        "raise the limit, or remove it");
+            }
+        }
+    }
+
+    private void env() {
+        for (Setting<Env> env : options.given(CommonOptions.ENV)) {
+            Env value = env.get();
+            String fix = EnvRules.nameFix(value.name(), settings.kubernetesVersion());
+            if (fix != null) {
+                add(EnvRules.NAME, env, "'" + value.name() + "' is not a valid name for an environment variable", fix);
+            }
+            if (value.source() instanceof Env.Text text && text.text().indexOf('\0') >= 0) {
+                add(TEXT, env, "the value contains a NUL character", "remove it: environment variables cannot contain one");
+            }
+            if (value.source() instanceof Env.Text text && EnvRules.isPassword(value.name(), text.text())) {
+                add(
+                        EnvRules.PASSWORD,
+                        env,
+                        "the value of " + value.name() + " is a password",
+                        "call .envFromSecret(\"" + value.name() + "\", \"my-secret\", \"password\")");
+            }
+            if (value.source() instanceof Env.SecretKey secret) {
+                keyOfObject(env, secret.secret(), secret.key());
+            } else if (value.source() instanceof Env.ConfigKey config) {
+                keyOfObject(env, config.configMap(), config.key());
+            } else if (value.source() == Env.Self.ORDINAL) {
+                ordinal(env, "extract the ordinal from the end of $POD_NAME in a shell");
+            } else if (value.source() == Env.Self.ZONE) {
+                zoneLabel(env);
+            } else if (value.source() instanceof ClientView view) {
+                new ClientValidator(settings, report).address(env, view);
+            }
+        }
+    }
+
+    private void missed() {
+        for (Setting<String> name : options.all(CommonOptions.NOTHING_TO_REMOVE)) {
+            reportNoEffect(
+                    name,
+                    "no earlier call added '" + name.value() + "'",
+                    "check the name; generated variables cannot be removed");
+        }
+    }
+
+    private void zoneLabel(Setting<Env> env) {
+        KubernetesVersion version = settings.kubernetesVersion();
+        if (version != null && !version.isAtLeast(KubernetesVersion.ZONE_LABEL)) {
+            add(
+                    EnvRules.ZONE_LABEL,
+                    env,
+                    "Kubernetes " + version + " does not label pods with the zone of their node",
+                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL + "\") if the cluster runs that version or later");
+        }
+    }
+
+    private void labels() {
+        for (Setting<KeyValue> label : options.given(CommonOptions.LABEL)) {
+            ownLabel(label, label.get());
+        }
+        for (Setting<KeyValue> selector : options.given(CommonOptions.NODE_SELECTOR)) {
+            label(selector, selector.get());
+        }
+        for (Option<KeyValue> option : List.of(CommonOptions.ANNOTATION, CommonOptions.POD_ANNOTATION)) {
+            for (Setting<KeyValue> annotation : options.given(option)) {
+                KeyValue value = annotation.get();
+                key(annotation, value.key(), Names.isAnnotationKey(value.key()));
+            }
+        }
+    }
+
+    private void ownLabel(Setting<?> setting, KeyValue label) {
+        if (label(setting, label) && Labels.isComputed(label.key())) {
+            add(
+                    LABEL_COMPUTED,
+                    setting,
+                    label.key() + " is computed from the stack's name and system",
+                    "use another key, such as one with your own prefix");
+        }
+    }
+
+    private void monitoring() {
+        Setting<?> call = settings.monitoring();
+        PrometheusSettings watcher = settings.prometheus();
+        if (call == null || watcher == null) {
+            return;
+        }
+        watcher.labels().forEach((key, value) -> ownLabel(call, new KeyValue(key, value)));
+        for (String namespace : watcher.namespaces()) {
+            if (!Names.isLabel(namespace)) {
+                add(NameRules.ILLEGAL, call, "'" + namespace + "' is not a valid namespace", LABEL_GRAMMAR);
+            }
+        }
+        watcher.alertLabels().forEach((name, value) -> {
+            if (!name.matches("[a-zA-Z][a-zA-Z0-9_]*")) {
+                add(
+                        ALERT_LABEL,
+                        call,
+                        "'" + name + "' is not a valid alert label name",
+                        "use letters, digits and '_', beginning with a letter");
+            } else if (!Names.isUnicode(value)) {
+                add(TEXT, call, "a string contains an unpaired surrogate", "remove the invalid character");
+            }
+        });
+    }
+
+    private boolean label(Setting<?> setting, KeyValue entry) {
+        if (!Names.isLabelValue(entry.value())) {
+            add(
+                    LABEL,
+                    setting,
+                    "'" + entry.value() + "' is not a valid label value",
+                    "use up to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit");
+            return false;
+        }
+        return key(setting, entry.key(), Names.isQualifiedName(entry.key()));
+    }
+
+    private boolean key(Setting<?> setting, String key, boolean isLegal) {
+        if (!isLegal) {
+            add(LABEL, setting, "'" + key + "' is not a valid key", "use a key such as team or example.com/team");
+        }
+        return isLegal;
+    }
+
+    private void placement() {
+        for (Option<String> option : List.of(CommonOptions.SERVICE_ACCOUNT, CommonOptions.PULL_SECRET, CommonOptions.PRIORITY_CLASS)) {
+            for (Setting<String> name : options.given(option)) {
+                objectName(name, name.get());
+            }
+        }
+        for (Setting<String> storageClass : options.given(CommonOptions.STORAGE_CLASS)) {
+            if (!Names.isStorageClass(storageClass.get())) {
+                illegalName(storageClass, storageClass.get());
+            }
+        }
+        for (Setting<String> registry : options.given(CommonOptions.REGISTRY)) {
+            registry(registry, registry.get());
+        }
+        for (Setting<KeyValue> registry : options.given(CommonOptions.SINGLE_REGISTRY)) {
+            registry(registry, registry.get().value());
+            if (ImageReference.parse(registry.get().key()) == null
+                    || registry.get().key().indexOf('/') >= 0) {
+                add(
+                        IMAGE,
+                        registry,
+                        "'" + registry.get().key() + "' is not a registry host",
+                        "use the host that the image names start with, such as quay.io, or docker.io for images without a host");
+            }
+        }
+        clients();
+        for (Setting<Toleration> toleration : options.given(CommonOptions.TOLERATION)) {
+            Toleration value = toleration.get();
+            label(toleration, new KeyValue(value.key(), value.value() == null ? "" : value.value()));
+        }
+    }
+
+    /** Validates a mirror: a host with an optional path. */
+    private void registry(Setting<?> setting, String mirror) {
+        int path = mirror.indexOf('/');
+        String host = path < 0 ? mirror : mirror.substring(0, path);
+        boolean isHost = host.contains(".") || host.contains(":") || host.equals("localhost");
+        ImageReference image = ImageReference.parse(mirror + "/image");
+        // A colon after the host would start a tag.
+        if (!isHost || image == null || mirror.indexOf(':', host.length()) >= 0) {
+            add(
+                    IMAGE,
+                    setting,
+                    "'" + mirror + "' is not a valid registry mirror",
+                    "use a host with an optional path, such as registry.example.com/hub, without https://, a tag, or a"
+                            + " trailing slash");
+        }
+    }
+
+    private void clients() {
+        for (Setting<Client> client : options.given(CommonOptions.CLIENTS)) {
+            if (client.argument(0) instanceof String) {
+                // The label of another stack is checked with that stack's name.
+                client.get().labels().forEach((key, value) -> label(client, new KeyValue(key, value)));
+            }
+            if (!Names.isLabel(client.get().namespace())) {
+                add(
+                        NameRules.ILLEGAL,
+                        client,
+                        "'" + client.get().namespace() + "' is not a valid namespace",
+                        LABEL_GRAMMAR);
+            }
+        }
+        if (!settings.hasNetworkPolicies()) {
+            reportNoEffect(
+                    options.setting(CommonOptions.CLIENTS),
+                    "it needs the NetworkPolicy, which .withoutNetworkPolicy() omits",
+                    "remove one of the two calls");
+        }
+    }
+}

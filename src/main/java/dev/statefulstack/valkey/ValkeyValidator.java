@@ -1,0 +1,104 @@
+package dev.statefulstack.valkey;
+
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Severity;
+import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.rules.ServerSettings;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+
+/** Checks the options of a Valkey stack. */
+final class ValkeyValidator extends ChecksBase {
+    private static final Rule LINE = Rule.fatal(
+            "valkey-config-illegal",
+            "the server exits on a configuration line that it cannot parse",
+            "Valkey documentation: configuration");
+    private static final Rule CLUSTER = Rule.error(
+            "valkey-cluster-mode",
+            "in cluster mode, servers store each other's IP addresses, which change whenever a pod restarts, and slots must be"
+                    + " moved manually",
+            "Valkey documentation: cluster tutorial");
+
+    private static final Rule IMAGE =
+            Rule.error("valkey-helper-image-unfit", "the pod's command and configuration are specific to that program", "statefulstack");
+    private static final Rule TWO = Rule.warning(
+            "valkey-two-servers",
+            "in a network partition, the old primary keeps accepting writes, and all of them are lost",
+            "Valkey documentation: Sentinel, example 1");
+
+    /** The stack sets these, because Services, probes, scripts and Sentinels depend on them. */
+    private static final String COMPUTED =
+            "port|tls-port|bind|dir|include|replicaof|slaveof|replica-announce-(ip|port)";
+
+    /** Loaded on the first {@code .config}. */
+    private static final class Known {
+        static final ServerSettings VALKEY = new ServerSettings("Valkey", Severity.WARNING, "valkey");
+        static final ServerSettings REDIS = new ServerSettings("Redis", Severity.WARNING, "redis");
+    }
+
+    ValkeyValidator(Settings settings, Report report) {
+        super(settings, report);
+    }
+
+    void run() {
+        Options options = settings.options();
+        options.given(ValkeyStack.CONFIG).forEach(this::line);
+        for (Setting<String> proxy : options.given(ValkeyStack.PROXY)) {
+            helper(proxy, "haproxy", "haproxy:3.2");
+            if (settings.replicas() == 1) {
+                reportNoEffect(proxy, "clients connect to the single server", "remove the call");
+            }
+        }
+        for (Setting<String> exporter : options.given(ValkeyStack.METRICS)) {
+            helper(exporter, "redis_exporter", "oliver006/redis_exporter:v1.80.0");
+            ordinal(exporter, "remove the call");
+        }
+        if (settings.monitoring() != null) {
+            ordinal(settings.monitoring(), "call .withoutMonitoring()");
+        }
+        if (settings.replicas() == 2) {
+            add(TWO, settings.replicasSetting(), "there are two servers", "use .replicas(3), or .replicas(1)");
+        }
+        if (options.find(ValkeyStack.WITHOUT_DISK) != null) {
+            reportNoEffect(settings.explicitStorage(), "the servers have no disk", "remove one of the two calls");
+        }
+    }
+
+    private void helper(Setting<String> setting, String program, String example) {
+        ImageReference image = ImageReference.parse(setting.get());
+        image(setting, setting.get());
+        if (image != null
+                && (!image.lastSegment().equals(program) || (image.tag() == null && image.digest() == null))) {
+            add(
+                    IMAGE,
+                    setting,
+                    "'" + setting.get() + "' is not an image of " + program + " with a tag or a digest",
+                    "use " + example);
+        }
+    }
+
+    private void line(Setting<KeyValue> line) {
+        String key = line.get().key();
+        if (!key.matches("[a-z0-9._-]+") || line.get().value().indexOf('\n') >= 0) {
+            add(LINE, line, "it is not a key with a value on one line", "write a directive such as \"maxclients\", \"2000\"");
+        } else if (key.startsWith("cluster-")) {
+            add(CLUSTER, line, "the line is for cluster mode", "remove it; for more memory, use several stacks");
+        } else if (key.matches("requirepass|masterauth|primaryauth")) {
+            add(LINE, line, "the password would be in a ConfigMap", "call .password(secret, key)");
+        } else if (key.matches(COMPUTED)) {
+            add(LINE, line, "Services, probes and Sentinels depend on the computed value", "remove it");
+        } else {
+            ImageReference image = settings.imageReference();
+            boolean isRedis = image != null && image.lastSegment().equals("redis");
+            ServerSettings known = isRedis ? Known.REDIS : Known.VALKEY;
+            Version version = image == null ? null : image.version();
+            add(line, known.remark(key, key, version));
+            add(line, Directive.check(known, key, line.get().value(), version));
+        }
+    }
+}
