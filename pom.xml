@@ -782,6 +782,62 @@
             <configuration>
               <doclint>reference,syntax,html</doclint>
               <detectOfflineLinks>false</detectOfflineLinks>
+              <!-- The public types without @Internal. PublicApiTest compares the two. -->
+              <sourceFileIncludes>
+                <include>dev/statefulstack/Changes.java</include>
+                <include>dev/statefulstack/Main.java</include>
+                <include>dev/statefulstack/StatefulStack.java</include>
+                <include>dev/statefulstack/cassandra/CassandraImage.java</include>
+                <include>dev/statefulstack/cassandra/CassandraStack.java</include>
+                <include>dev/statefulstack/cassandra/DataCenter.java</include>
+                <include>dev/statefulstack/change/Applier.java</include>
+                <include>dev/statefulstack/change/Change.java</include>
+                <include>dev/statefulstack/change/Effect.java</include>
+                <include>dev/statefulstack/change/Snapshot.java</include>
+                <include>dev/statefulstack/change/Spot.java</include>
+                <include>dev/statefulstack/change/Step.java</include>
+                <include>dev/statefulstack/change/UnusableInputException.java</include>
+                <include>dev/statefulstack/change/Verdict.java</include>
+                <include>dev/statefulstack/check/Finding.java</include>
+                <include>dev/statefulstack/check/Severity.java</include>
+                <include>dev/statefulstack/custom/CustomStack.java</include>
+                <include>dev/statefulstack/deployment/DeploymentStack.java</include>
+                <include>dev/statefulstack/elasticsearch/ElasticsearchImage.java</include>
+                <include>dev/statefulstack/elasticsearch/ElasticsearchStack.java</include>
+                <include>dev/statefulstack/etcd/EtcdStack.java</include>
+                <include>dev/statefulstack/kafka/ExternalAccess.java</include>
+                <include>dev/statefulstack/kafka/KafkaImage.java</include>
+                <include>dev/statefulstack/kafka/KafkaMetrics.java</include>
+                <include>dev/statefulstack/kafka/KafkaStack.java</include>
+                <include>dev/statefulstack/lint/Lint.java</include>
+                <include>dev/statefulstack/lint/LintResult.java</include>
+                <include>dev/statefulstack/plan/BitnamiRelease.java</include>
+                <include>dev/statefulstack/plan/ClientView.java</include>
+                <include>dev/statefulstack/plan/DnsRecord.java</include>
+                <include>dev/statefulstack/plan/Env.java</include>
+                <include>dev/statefulstack/plan/Issuer.java</include>
+                <include>dev/statefulstack/plan/KubernetesVersion.java</include>
+                <include>dev/statefulstack/plan/Peers.java</include>
+                <include>dev/statefulstack/plan/Port.java</include>
+                <include>dev/statefulstack/plan/Probe.java</include>
+                <include>dev/statefulstack/plan/Prometheus.java</include>
+                <include>dev/statefulstack/plan/SecretKeys.java</include>
+                <include>dev/statefulstack/plan/Toleration.java</include>
+                <include>dev/statefulstack/postgresql/PostgreSqlStack.java</include>
+                <include>dev/statefulstack/rabbitmq/RabbitMqStack.java</include>
+                <include>dev/statefulstack/script/Scripts.java</include>
+                <include>dev/statefulstack/stack/AnyStack.java</include>
+                <include>dev/statefulstack/stack/Environment.java</include>
+                <include>dev/statefulstack/stack/InvalidStackException.java</include>
+                <include>dev/statefulstack/stack/Manifests.java</include>
+                <include>dev/statefulstack/stack/ProcessBase.java</include>
+                <include>dev/statefulstack/stack/Requirement.java</include>
+                <include>dev/statefulstack/stack/StackBase.java</include>
+                <include>dev/statefulstack/stack/StackProvider.java</include>
+                <include>dev/statefulstack/tree/Position.java</include>
+                <include>dev/statefulstack/valkey/ValkeyStack.java</include>
+                <include>dev/statefulstack/zookeeper/ZooKeeperStack.java</include>
+              </sourceFileIncludes>
             </configuration>
             <executions>
               <execution>

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.statefulstack.annotation.Internal;
 import java.util.Map;
 import java.util.Set;
 
@@ -23,6 +24,7 @@ class ArchitectureTest {
     private static final String ROOT = "dev.statefulstack";
 
     private static final Set<String> SHARED = Set.of(
+            "annotation",
             "tree",
             "redact",
             "plan",
@@ -94,7 +96,8 @@ class ArchitectureTest {
             room("doctor", "doctor", "change", "manifest", "check", "tree", "plan");
 
     @ArchTest
-    static final ArchRule secretsKnowNoSystem = room("secrets", "secrets", "change", "manifest", "check", "tree", "yaml", "plan");
+    static final ArchRule secretsKnowNoSystem =
+            room("secrets", "secrets", "change", "manifest", "check", "tree", "yaml", "plan");
 
     @ArchTest
     static final ArchRule applyKnowsNoSystem =
@@ -265,7 +268,13 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theLineIsDataOnly = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".command..", ROOT + ".script..", ROOT + ".maven..", ROOT + ".files..", ROOT + ".secrets..", ROOT + ".apply..")
+            .resideOutsideOfPackages(
+                    ROOT + ".command..",
+                    ROOT + ".script..",
+                    ROOT + ".maven..",
+                    ROOT + ".files..",
+                    ROOT + ".secrets..",
+                    ROOT + ".apply..")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("java.util.Random")
@@ -393,7 +402,8 @@ class ArchitectureTest {
     }
 
     private static boolean isOurs(JavaClass type) {
-        return type.getPackageName().equals(ROOT) || type.getPackageName().startsWith(ROOT + ".");
+        return !type.isEquivalentTo(Internal.class)
+                && (type.getPackageName().equals(ROOT) || type.getPackageName().startsWith(ROOT + "."));
     }
 
     /** The part of the package's name behind the root's; empty for the root. */

@@ -122,7 +122,9 @@ public class PlanCommandTest {
     @Test
     void theWorstObjectComesFirst() {
         row("headless-renamed");
-        assertThat(out()).contains("\nDetails:\nStatefulSet production/db\n  rejected  sts-immutable-field  spec.serviceName  (");
+        assertThat(out())
+                .contains(
+                        "\nDetails:\nStatefulSet production/db\n  rejected  sts-immutable-field  spec.serviceName  (");
     }
 
     @Test
@@ -231,7 +233,8 @@ public class PlanCommandTest {
         assertThat(planStacks()).isEqualTo(1);
         assertThat(out())
                 .contains(
-                        "== production\nThis change is not safe to apply.\n", "\nDetails:\nStatefulSet production/kafka-broker  (" + lineOfPlatform() + ")\n",
+                        "== production\nThis change is not safe to apply.\n",
+                        "\nDetails:\nStatefulSet production/kafka-broker  (" + lineOfPlatform() + ")\n",
                         manifests() + "/production/kafka.yaml:")
                 .contains("3 -> 2");
 
@@ -348,7 +351,9 @@ public class PlanCommandTest {
     void aCommentSaysTheDecisionFirst() {
         assertThat(row("claim-size", "--format", "markdown")).isEqualTo(1);
         assertThat(out())
-                .startsWith("<!-- statefulstack plan -->\n### plan: 1 rejected\n\n**This change can be applied in 2 steps.").contains("\n| | what | why |\n")
+                .startsWith(
+                        "<!-- statefulstack plan -->\n### plan: 1 rejected\n\n**This change can be applied in 2 steps.")
+                .contains("\n| | what | why |\n")
                 .contains("| **rejected** | StatefulSet production/db<br>", "<details><summary>What to do: ")
                 .contains("   ```sh\n   kubectl -n production ");
     }
@@ -365,7 +370,9 @@ public class PlanCommandTest {
         plan("--format", "markdown", old.toString(), now.toString());
         String table = out().substring(0, out().indexOf("```text"));
         assertThat(table).doesNotContain("</details>|", "[a](", "@all");
-        assertThat(out().split("```", -1)).as("the fences of the steps and of the details").hasSize(5);
+        assertThat(out().split("```", -1))
+                .as("the fences of the steps and of the details")
+                .hasSize(5);
     }
 
     private void git(String... arguments) throws IOException, InterruptedException {

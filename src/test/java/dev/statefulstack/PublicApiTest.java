@@ -3,6 +3,10 @@ package dev.statefulstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.catalog.Systems;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Rule;
@@ -91,6 +95,30 @@ class PublicApiTest {
                 .as("users who implement the interface lack this new method: make it a default method")
                 .noneMatch(line ->
                         line.contains(": abstract ") && released.containsKey(line.substring(0, line.indexOf(": "))));
+    }
+
+    @Test
+    void everyPublicTypeIsEitherApiOrInternal() throws Exception {
+        Set<String> api = new TreeSet<>();
+        api().keySet().forEach(type -> api.add(ROOT + type.replaceFirst("\\$.*", "")));
+        List<String> unmarked = new ClassFileImporter()
+                .importPath("target/classes").stream()
+                        .filter(type ->
+                                type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+                        .filter(type -> !type.isAnnotatedWith(Internal.class))
+                        .map(JavaClass::getName)
+                        .filter(name -> Files.exists(Path.of("src/main/java", name.replace('.', '/') + ".java")))
+                        .toList();
+        assertThat(unmarked)
+                .as("a public type needs @Internal, unless users can reach it")
+                .containsExactlyInAnyOrderElementsOf(api);
+
+        assertThat(Pattern.compile("<include>(dev/statefulstack/[\\w/]+)\\.java</include>")
+                        .matcher(Files.readString(Path.of("pom.xml")))
+                        .results()
+                        .map(file -> file.group(1).replace('/', '.')))
+                .as("the Javadoc's sourceFileIncludes in pom.xml")
+                .containsExactlyInAnyOrderElementsOf(api);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.statefulstack.adopt;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
 import dev.statefulstack.manifest.Nodes;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /** Converts existing manifests to the script whose stacks match them most closely. */
+@Internal
 public final class Adoption {
     private Adoption() {}
 
@@ -98,7 +100,9 @@ public final class Adoption {
 
     private static Calls calls(List<Member> sets, Input input) {
         ImportBase<?> system = sets.get(0).system();
-        return system != null && system.supports(sets) ? system.calls(sets, input) : AnySystem.calls(sets.get(0), input);
+        return system != null && system.supports(sets)
+                ? system.calls(sets, input)
+                : AnySystem.calls(sets.get(0), input);
     }
 
     private static String missing(List<String> unread) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.adopt;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 
 /** The Java calls that define one stack, with notes on what could not be converted. */
+@Internal
 public final class Calls {
     private static final String INDENT = " ".repeat(8);
 

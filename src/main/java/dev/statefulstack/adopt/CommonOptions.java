@@ -1,5 +1,6 @@
 package dev.statefulstack.adopt;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Labels;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Imports the options that all stacks have: replicas, resources and scheduling. */
+@Internal
 public final class CommonOptions {
     /** Pod fields that are converted elsewhere, or that stacks set themselves. */
     private static final String OWN = "initContainers|volumes|securityContext|terminationGracePeriodSeconds|dnsPolicy"
@@ -146,10 +148,12 @@ public final class CommonOptions {
             }
             case "topologySpreadConstraints" -> {
                 for (MapNode spread : Nodes.maps(value)) {
-                    if (Nodes.contains(spread, "DoNotSchedule") && Nodes.contains(spread, "topology.kubernetes.io/zone")) {
+                    if (Nodes.contains(spread, "DoNotSchedule")
+                            && Nodes.contains(spread, "topology.kubernetes.io/zone")) {
                         calls.add("requireZoneSpread");
                     } else if (Nodes.contains(spread, "DoNotSchedule")) {
-                        calls.noteUnsupported("the DoNotSchedule topology spread constraint on " + Nodes.text(spread, "topologyKey"));
+                        calls.noteUnsupported(
+                                "the DoNotSchedule topology spread constraint on " + Nodes.text(spread, "topologyKey"));
                     }
                 }
             }

@@ -1,5 +1,6 @@
 package dev.statefulstack.adopt;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.manifest.Workload;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the stack
  */
+@Internal
 public abstract class ImportBase<S extends StackBase<S>> {
     private static final Pattern HEAP = Pattern.compile("(?:^|-Xmx)([0-9]+)([kKmMgG])");
 

@@ -1,11 +1,12 @@
 package dev.statefulstack.adopt;
 
-import dev.statefulstack.manifest.RemainingObjects;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.PodIndex;
+import dev.statefulstack.manifest.RemainingObjects;
 import dev.statefulstack.manifest.ServiceDocument;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The input manifests, and which of them no stack replaces yet. */
+@Internal
 public final class Input {
     private final Set<Document> rest;
     private final RemainingObjects besides;
@@ -105,7 +107,8 @@ public final class Input {
                 kept.computeIfAbsent(each.kind(), kind -> new TreeSet<>()).add(each.name());
             }
         }
-        StringBuilder out = new StringBuilder(kept.isEmpty() ? "" : "\n// Not part of any stack, so keep their YAML:\n");
+        StringBuilder out =
+                new StringBuilder(kept.isEmpty() ? "" : "\n// Not part of any stack, so keep their YAML:\n");
         kept.forEach((kind, all) -> out.append(JavaText.comment("// - ", kind + " " + String.join(", ", all))));
         TreeSet<String> outdated = new TreeSet<>();
         rest.forEach(each -> outdated(each, each.root(), outdated));

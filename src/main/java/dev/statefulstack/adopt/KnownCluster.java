@@ -1,5 +1,6 @@
 package dev.statefulstack.adopt;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServiceDocument;
 import dev.statefulstack.plan.ImageReference;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of a system with a built-in stack, running the official image or Bitnami's. */
+@Internal
 public final class KnownCluster<S extends StackBase<S>> {
     private final ImportBase<S> system;
     private final List<Member> sets;
@@ -101,8 +103,8 @@ public final class KnownCluster<S extends StackBase<S>> {
         if (!main.isBitnami()) {
             return main.text("image");
         }
-        ImageReference official =
-                Objects.requireNonNull(ImportBase.generated(system.empty(name, true)).image());
+        ImageReference official = Objects.requireNonNull(
+                ImportBase.generated(system.empty(name, true)).image());
         // Keeps the tag's prefix and suffix: v3.6.4, 4.3.2-management.
         return official.repository() + ":"
                 + String.valueOf(official.tag()).replace(String.valueOf(official.version()), system.version(main));

@@ -80,8 +80,8 @@ final class KnownSettings {
         for (MapNode volume : member.set().volumes()) {
             String files = Nodes.text(volume, "configMap", "name");
             if (ofChart && !files.matches("|.*-(scripts|configuration)")) {
-                calls.note(
-                        "the settings in the ConfigMap " + files + ": set those that you need with the stack's options");
+                calls.note("the settings in the ConfigMap " + files
+                        + ": set those that you need with the stack's options");
             }
         }
         if (!ofChart && !others.isEmpty()) {
@@ -91,7 +91,9 @@ final class KnownSettings {
     }
 
     private void reference(String name, MapNode variable, MapNode source) {
-        if ((ofChart && system.isOfChart(name)) || system.secret(name, source, calls) || defaults.variable(name) != null) {
+        if ((ofChart && system.isOfChart(name))
+                || system.secret(name, source, calls)
+                || defaults.variable(name) != null) {
             return;
         }
         if (name.contains(".") || system.managesVariable(member, name, "1")) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.adopt;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServerBase;
 import dev.statefulstack.manifest.Workload;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A StatefulSet with its server container and its data volumeClaimTemplate. */
+@Internal
 public final class Member extends ServerBase {
     private static final MapNode NOTHING = new MapNode(List.of());
 

@@ -136,7 +136,8 @@ final class ActionRunner {
             List<String> lines = output.lines()
                     .filter(line -> matches(action.pendingPattern(), line))
                     .toList();
-            String first = lines.isEmpty() ? "not yet" : redaction.apply(lines.get(0).strip());
+            String first =
+                    lines.isEmpty() ? "not yet" : redaction.apply(lines.get(0).strip());
             return Poll.pending(first + (lines.size() > 1 ? " (and " + (lines.size() - 1) + " more)" : ""));
         }
         if (!result.isSuccess()) {

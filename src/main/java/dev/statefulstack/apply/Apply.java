@@ -1,5 +1,6 @@
 package dev.statefulstack.apply;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
@@ -15,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Takes a cluster to the state of some manifests: plans, asks, locks, creates the prerequisites, and runs the steps. */
+@Internal
 public final class Apply {
     /** The person or CI job that runs the command. */
     public interface User {
@@ -143,7 +145,8 @@ public final class Apply {
     }
 
     private static String holder() {
-        return System.getProperty("user.name") + " (pid " + ProcessHandle.current().pid() + ", run "
+        return System.getProperty("user.name") + " (pid "
+                + ProcessHandle.current().pid() + ", run "
                 + UUID.randomUUID().toString().substring(0, 8) + ")";
     }
 

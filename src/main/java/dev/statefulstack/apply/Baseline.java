@@ -26,8 +26,8 @@ record Baseline(Snapshot objects, List<Integer> accepted) {
     /** Compressed: the indexes in one line, then the objects. */
     byte[] toBytes() {
         String indexes = String.join(" ", accepted.stream().map(String::valueOf).toList());
-        String yaml =
-                YamlWriter.write(objects.documents().stream().map(Document::root).toList());
+        String yaml = YamlWriter.write(
+                objects.documents().stream().map(Document::root).toList());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {
             out.write((indexes + "\n" + yaml).getBytes(StandardCharsets.UTF_8));
@@ -41,7 +41,8 @@ record Baseline(Snapshot objects, List<Integer> accepted) {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             String text = new String(in.readNBytes(YamlReader.maxBytes()), StandardCharsets.UTF_8);
             int end = text.indexOf('\n') + 1;
-            List<Integer> accepted = Arrays.stream(text.substring(0, end).strip().split(" ", -1))
+            List<Integer> accepted = Arrays.stream(
+                            text.substring(0, end).strip().split(" ", -1))
                     .filter(index -> !index.isEmpty())
                     .map(Integer::valueOf)
                     .toList();

@@ -31,7 +31,8 @@ final class GitOps {
     static Applier.@Nullable Tool manager(Document object) {
         Map<String, String> labels = Nodes.strings(object.root(), "metadata", "labels");
         Map<String, String> annotations = Nodes.strings(object.root(), "metadata", "annotations");
-        // Argo CD can also track by app.kubernetes.io/instance, which every stack has. Then only its field manager shows it.
+        // Argo CD can also track by app.kubernetes.io/instance, which every stack has. Then only its field manager
+        // shows it.
         if (annotations.containsKey("argocd.argoproj.io/tracking-id")
                 || labels.containsKey("argocd.argoproj.io/instance")
                 || Nodes.maps(object.root(), "metadata", "managedFields").stream()

@@ -50,8 +50,9 @@ final class HealthGate {
             waiter.untilAll(patience, guard.sets(), WorkloadStatus::isHealthy);
         } catch (StoppedException e) {
             // The PVCs have grown in an earlier step, so the wait was the pods' chance to recover before they restart.
-            if (unhealthy.stream().allMatch(status -> next(status, guard)
-                    .anyMatch(set -> Repair.raisesStorage(new Workload(status.live()), set)))) {
+            if (unhealthy.stream()
+                    .allMatch(status -> next(status, guard)
+                            .anyMatch(set -> Repair.raisesStorage(new Workload(status.live()), set)))) {
                 log.line(names + MAY_REPAIR);
                 return;
             }

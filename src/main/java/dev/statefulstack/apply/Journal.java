@@ -116,13 +116,17 @@ final class Journal {
     private void storeBaseline() {
         byte[] bytes = baseline.toBytes();
         if (bytes.length > MOST_BYTES) {
-            throw StoppedException.failed("the current objects do not fit into one Secret, so an interrupted run could not"
-                    + " continue\n  fix: apply fewer stacks at a time");
+            throw StoppedException.failed(
+                    "the current objects do not fit into one Secret, so an interrupted run could not"
+                            + " continue\n  fix: apply fewer stacks at a time");
         }
         Base64.Encoder base64 = Base64.getEncoder();
         // A run that was killed between the two writes has left a Secret.
         delete(kube, target.home(), name(target));
-        write("create", "Secret", Json.object("key", base64.encodeToString(key), "baseline", base64.encodeToString(bytes)));
+        write(
+                "create",
+                "Secret",
+                Json.object("key", base64.encodeToString(key), "baseline", base64.encodeToString(bytes)));
     }
 
     private void write(String verb, String kind, Map<String, @Nullable Object> data) {

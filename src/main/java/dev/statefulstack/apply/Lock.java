@@ -115,8 +115,8 @@ final class Lock implements AutoCloseable {
             throw StoppedException.failed("interrupted");
         }
         if (!held.stream().allMatch(this::renew)) {
-            throw StoppedException.failed("the Lease " + NAME + " cannot be renewed, so another apply may have taken over: "
-                    + Redactor.text(failure));
+            throw StoppedException.failed("the Lease " + NAME
+                    + " cannot be renewed, so another apply may have taken over: " + Redactor.text(failure));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.apply;
 
+import dev.statefulstack.annotation.Internal;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,6 +12,7 @@ import java.util.List;
  * @param acceptedRisks the ids of rules whose verdicts no step resolves
  * @param isRepair whether the change may disrupt an unhealthy system
  */
+@Internal
 public record Options(
         Duration timeout,
         boolean deletesData,

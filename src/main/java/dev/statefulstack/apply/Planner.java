@@ -44,7 +44,8 @@ final class Planner {
 
     private static KubernetesVersion serverVersion(Kube kube) {
         Matcher printed = SERVER_VERSION.matcher(kube.call("", "", "version").out());
-        KubernetesVersion version = KubernetesVersion.parse(printed.find() ? printed.group(1) : KubernetesVersion.DEFAULT);
+        KubernetesVersion version =
+                KubernetesVersion.parse(printed.find() ? printed.group(1) : KubernetesVersion.DEFAULT);
         return version == null || version.compareTo(KubernetesVersion.FLOOR) < 0 ? KubernetesVersion.FLOOR : version;
     }
 
@@ -56,7 +57,8 @@ final class Planner {
             }
         }
         // The API server rejects everything in a namespace that does not exist: see checkNewNamespaces.
-        Map<Document, String> answers = judge(document -> !survey.missingNamespaces().contains(document.namespace()));
+        Map<Document, String> answers =
+                judge(document -> !survey.missingNamespaces().contains(document.namespace()));
         List<Integer> accepted = new ArrayList<>();
         for (int i = 0; i < target.documents().size(); i++) {
             if ("".equals(answers.get(target.documents().get(i)))) {
@@ -101,13 +103,16 @@ final class Planner {
                 .map(verdict -> verdict.spot().object().document())
                 .toList());
         if (schedule.appliedBefore(position).stream()
-                .anyMatch(document -> !document.kind().equals("Job") && WorkloadStatus.exists(document) && differing.contains(document.toString()))) {
+                .anyMatch(document -> !document.kind().equals("Job")
+                        && WorkloadStatus.exists(document)
+                        && differing.contains(document.toString()))) {
             return true;
         }
         Map<String, Integer> replicas = new LinkedHashMap<>();
         baseline.objects().documents().forEach(object -> replicas.put(object.toString(), replicas(object)));
         Map<String, Integer> wanted = new LinkedHashMap<>();
-        Workload.statefulSetsIn(target.documents()).forEach(set -> wanted.put(set.document().toString(), set.replicas()));
+        Workload.statefulSetsIn(target.documents())
+                .forEach(set -> wanted.put(set.document().toString(), set.replicas()));
         // The procedure itself sets no other number than 0 and that of the manifests.
         return survey.managedObjects().stream()
                 .filter(object -> object.kind().equals("StatefulSet") && replicas(object) > 0)
@@ -143,7 +148,8 @@ final class Planner {
 
     private Map<Document, String> judge(Predicate<Document> which) {
         return cluster.judge(Snapshot.of(
-                target.manifests().name(), target.documents().stream().filter(which).toList()));
+                target.manifests().name(),
+                target.documents().stream().filter(which).toList()));
     }
 
     private Change change(Snapshot live, Map<Document, String> answers) {

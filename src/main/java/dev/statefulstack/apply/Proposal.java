@@ -87,8 +87,9 @@ record Proposal(
                 .distinct()
                 .toList();
         if (resumed == null && !risks.isEmpty()) {
-            throw StoppedException.failed("nothing was changed, because no step removes the risk " + String.join(", ", risks)
-                    + "\n  fix: change the manifests as the plan says, or add --accept-risk " + String.join(",", risks));
+            throw StoppedException.failed("nothing was changed, because no step removes the risk "
+                    + String.join(", ", risks) + "\n  fix: change the manifests as the plan says, or add --accept-risk "
+                    + String.join(",", risks));
         }
     }
 

@@ -61,7 +61,8 @@ final class Repair {
     static boolean raisesStorage(Workload live, Workload next) {
         return live.claimTemplates().stream()
                 .anyMatch(old -> next.claimTemplates().stream()
-                        .filter(claim -> Nodes.text(claim, "metadata", "name").equals(Nodes.text(old, "metadata", "name")))
+                        .filter(claim ->
+                                Nodes.text(claim, "metadata", "name").equals(Nodes.text(old, "metadata", "name")))
                         .anyMatch(claim -> isRaised(old, claim, "spec", "resources", "requests", "storage")));
     }
 

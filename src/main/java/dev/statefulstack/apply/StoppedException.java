@@ -1,8 +1,10 @@
 package dev.statefulstack.apply;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
 /** {@code apply} ends before the last step. The message says why, and what to do. */
+@Internal
 public final class StoppedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -30,7 +30,9 @@ final class Target {
             }
             // The digest is public, and would let anybody test guesses of a password.
             text.append(
-                    document.kind().equals("Secret") ? document.toString() : YamlWriter.write(List.of(document.root())));
+                    document.kind().equals("Secret")
+                            ? document.toString()
+                            : YamlWriter.write(List.of(document.root())));
         }
         namespaces = named.isEmpty() ? List.of("") : List.copyOf(named);
         digest = digest(text.toString(), 8);

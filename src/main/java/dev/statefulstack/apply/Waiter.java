@@ -122,8 +122,8 @@ final class Waiter {
                 .computeIfAbsent(workload.namespace(), namespace -> new ArrayList<>())
                 .add(WorkloadStatus.resource(workload)));
         List<WorkloadStatus> statuses = new ArrayList<>();
-        byNamespace.forEach((namespace, names) ->
-                kube.get(namespace, names.toArray(String[]::new)).forEach(live -> statuses.add(new WorkloadStatus(live))));
+        byNamespace.forEach((namespace, names) -> kube.get(namespace, names.toArray(String[]::new))
+                .forEach(live -> statuses.add(new WorkloadStatus(live))));
         return statuses;
     }
 }

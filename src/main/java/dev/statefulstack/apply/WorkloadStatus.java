@@ -55,9 +55,9 @@ record WorkloadStatus(Document live) {
 
     /** The pods that the controller does not update. */
     private int heldBack() {
-        boolean isManual = Nodes.text(live.root(), "spec", "updateStrategy", "type")
-                        .equals("OnDelete")
-                || Nodes.text(live.root(), "spec", "paused").equals("true");
+        boolean isManual =
+                Nodes.text(live.root(), "spec", "updateStrategy", "type").equals("OnDelete")
+                        || Nodes.text(live.root(), "spec", "paused").equals("true");
         return isManual
                 ? desired()
                 : Nodes.integer(live.root(), 0, "spec", "updateStrategy", "rollingUpdate", "partition");

@@ -1,5 +1,6 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Workload;
@@ -10,6 +11,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /** The system description of Apache Cassandra, for the Docker official image. */
+@Internal
 public final class Cassandra {
     /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
     private static final class Rules {

@@ -1,5 +1,6 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.Credential;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Cassandra's rules for {@code plan}: how a change of the manifests affects a running cluster. */
+@Internal
 public final class CassandraChange implements SystemComparison {
     private static final Rule FIXED = Rule.error(
             "cassandra-immutable-changed",
@@ -140,7 +142,9 @@ public final class CassandraChange implements SystemComparison {
                     .doneIf("already decommissioned|DECOMMISSIONED state"));
         }
         Remedy remedy = Remedy.steps()
-                .before("Decommission each removed node, which streams its data to the others. This can take hours.", commands)
+                .before(
+                        "Decommission each removed node, which streams its data to the others. This can take hours.",
+                        commands)
                 .after(
                         "Check that no node is down (DN).",
                         List.of(nodetool(set, set.before().firstPod(), "status").repeatedWhile("(?m)^DN ")));
@@ -280,7 +284,8 @@ public final class CassandraChange implements SystemComparison {
     /** Plans an upgrade that cannot be rolled back without a snapshot. */
     private static void newer(
             StatefulSetPair set, Node before, Node after, Version was, Version is, Verdicts verdicts) {
-        boolean repairs = is.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR) && !was.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
+        boolean repairs = is.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR)
+                && !was.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
         if (!repairs && is.major() == was.major()) {
             return;
         }

@@ -67,7 +67,8 @@ final class CassandraConfig {
         String ports = "the ports are fixed at 7000 and 9042, which Services, probes and the NetworkPolicy use";
         String directories = "all data is in " + CassandraImage.DATA + " on the volume; call .storage(size)";
         String seeds = "call .initialReplicas(n) or .externalSeeds(names)";
-        String snitch = "it is " + RACK_AWARE_SNITCH + ", because other snitches ignore the configured datacenter and rack";
+        String snitch =
+                "it is " + RACK_AWARE_SNITCH + ", because other snitches ignore the configured datacenter and rack";
 
         COMPUTED.put("cluster_name", "call .clusterName(name)");
         COMPUTED.put("num_tokens", "call .numTokens(n)");
@@ -110,7 +111,8 @@ final class CassandraConfig {
         COMPUTED_VARIABLES.put(MAX_HEAP, "call .heap(size) or .memory(size)");
         COMPUTED_VARIABLES.put(MAX_DIRECT, "it is computed as a quarter of .memory(size)");
         COMPUTED_VARIABLES.put(
-                YOUNG, "it is derived from .heap(size) and .cpu(cores); 4.1 uses it, and in 5.0 only nodetool needs it");
+                YOUNG,
+                "it is derived from .heap(size) and .cpu(cores); 4.1 uses it, and in 5.0 only nodetool needs it");
         COMPUTED_VARIABLES.put(EXTRA_OPTIONS, "call .config(key, value) or .jvmOption(flag)");
 
         KNOWN.add("CASSANDRA_BROADCAST_ADDRESS");

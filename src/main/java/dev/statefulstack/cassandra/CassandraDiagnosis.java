@@ -56,8 +56,9 @@ final class CassandraDiagnosis {
         if (bad.stream().noneMatch(line -> line.startsWith("DN"))) {
             return List.of(problem);
         }
-        problem = problem.why("compare the addresses with the pod IPs. A node whose pod is down rejoins when the pod starts."
-                + " A node that lost its disk stays in the ring until nodetool removenode removes it");
+        problem = problem.why(
+                "compare the addresses with the pod IPs. A node whose pod is down rejoins when the pod starts."
+                        + " A node that lost its disk stays in the ring until nodetool removenode removes it, or nodetool assassinate if its load is ?. Then run nodetool repair -full");
         boolean isJoining = bad.stream().anyMatch(line -> line.startsWith("UJ"));
         return isJoining ? List.of(problem) : List.of(problem, Fact.hasData());
     }
@@ -74,7 +75,8 @@ final class CassandraDiagnosis {
         String nodetool = Kubectl.exec(set, loss.survivor(), container, "nodetool");
         List<String> wait = new ArrayList<>(List.of("wait", "--for=condition=Ready", "--timeout=24h"));
         loss.empty().forEach(pod -> wait.add("pod/" + pod));
-        // A survivor that has restarted has no gossip state of the lost nodes, and shows no load for them. Its peers have then
+        // A survivor that has restarted has no gossip state of the lost nodes, and shows no load for them. Its peers
+        // have then
         // never heard of these nodes, and removenode waits forever for their confirmation.
         List<String> lines = new ArrayList<>(List.of(
                 nodetool + " status | awk -v dc="

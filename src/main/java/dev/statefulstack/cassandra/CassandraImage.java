@@ -86,7 +86,8 @@ public final class CassandraImage {
                         "16Mi",
                         true,
                         settings == null ? Collections.emptyMap() : Collections.singletonMap(SETTINGS, settings)),
-                // Ten garbage collection logs of 10 MB each: conf/jvm*-server.options. All other logs go to the console.
+                // Ten garbage collection logs of 10 MB each: conf/jvm*-server.options. All other logs go to the
+                // console.
                 new Storage.Scratch("logs", LOGS, "256Mi", false),
                 // The entrypoint's copies, and native libraries that the JVM unpacks.
                 new Storage.Scratch("tmp", "/tmp", "256Mi", false));

@@ -1,8 +1,10 @@
 package dev.statefulstack.cassandra;
 
 import dev.statefulstack.adopt.ImportBase;
+import dev.statefulstack.annotation.Internal;
 
 /** Translates existing Cassandra manifests into stack options, for {@code import}. */
+@Internal
 public final class CassandraImport extends ImportBase<CassandraStack> {
     public CassandraImport() {
         super(

@@ -104,7 +104,8 @@ final class CassandraPlanner {
             members.add(new ServicePlan(
                     Identity.headless(center.objectName()), ServicePlan.Kind.MEMBERS, center.role(), ports));
             clients.add(new ServicePlan(center.objectName(), ServicePlan.Kind.CLIENTS, center.role(), List.of(CQL)));
-            // Any two nodes of a datacenter can share replicas, whatever their racks, so only one may be evicted at a time.
+            // Any two nodes of a datacenter can share replicas, whatever their racks, so only one may be evicted at a
+            // time.
             guards.add(new Safeguards(center.objectName(), center.role(), ports, 1));
         }
         members.addAll(clients);
@@ -247,7 +248,8 @@ final class CassandraPlanner {
     static ClientNeeds clientNeeds(Settings settings) {
         Map<String, String> config = config(settings);
         String authenticator = config.getOrDefault(
-                "authenticator", config.getOrDefault("authenticator.class_name", CassandraConfig.ALLOW_ALL_AUTHENTICATOR));
+                "authenticator",
+                config.getOrDefault("authenticator.class_name", CassandraConfig.ALLOW_ALL_AUTHENTICATOR));
         return new ClientNeeds(
                 null,
                 "true".equals(config.get("client_encryption_options.enabled")),

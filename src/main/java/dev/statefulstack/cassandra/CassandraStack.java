@@ -1,7 +1,7 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.ManifestCheck;

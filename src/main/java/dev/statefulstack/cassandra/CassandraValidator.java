@@ -58,9 +58,13 @@ final class CassandraValidator extends ChecksBase {
                     + " additional datacenter needs this",
             "jetstack/navigator issue 224");
     private static final Rule TOKENS = Rule.fatal(
-            "cassandra-num-tokens-illegal", "Cassandra rejects this value", "apache/cassandra config/DatabaseDescriptor.java");
+            "cassandra-num-tokens-illegal",
+            "Cassandra rejects this value",
+            "apache/cassandra config/DatabaseDescriptor.java");
     private static final Rule REPAIR_INTERVAL = Rule.fatal(
-            "cassandra-repair-interval-illegal", "Cassandra rejects this value", "apache/cassandra config/DurationSpec.java");
+            "cassandra-repair-interval-illegal",
+            "Cassandra rejects this value",
+            "apache/cassandra config/DurationSpec.java");
     private static final Rule REPAIR_UNKNOWN = Rule.fatal(
             "cassandra-repair-unsupported",
             "automated repair needs Cassandra 5.0.8 or later",

@@ -35,7 +35,12 @@ record Layout(List<Center> centers) {
      * @param declared whether object names include its name
      */
     record Center(
-            String name, @Nullable Setting<?> declaration, String objectName, boolean declared, PodRole role, List<RackPods> parts) {
+            String name,
+            @Nullable Setting<?> declaration,
+            String objectName,
+            boolean declared,
+            PodRole role,
+            List<RackPods> parts) {
         int pods() {
             int pods = 0;
             for (RackPods part : parts) {
@@ -112,7 +117,8 @@ record Layout(List<Center> centers) {
                     Identity.headless(object),
                     share(pods, described.racks().size(), parts.size()),
                     settings.firstOrdinal());
-            parts.add(new RackPods(rack, identity, rack.initial() ? share(founding, foundingRacks, foundingRack++) : 0));
+            parts.add(
+                    new RackPods(rack, identity, rack.initial() ? share(founding, foundingRacks, foundingRack++) : 0));
         }
         return new Center(described.name(), about, object, declared, role, List.copyOf(parts));
     }

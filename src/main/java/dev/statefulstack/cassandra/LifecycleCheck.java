@@ -1,9 +1,9 @@
 package dev.statefulstack.cassandra;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import java.util.List;
 
@@ -86,8 +86,8 @@ final class LifecycleCheck implements ManifestCheck {
                     NODETOOL,
                     "container " + CassandraPlanner.CONTAINER + " " + probe,
                     "the probe runs nodetool and waits only " + timeout + " s",
-                    "use a tcpSocket probe on port " + CassandraPlanner.CQL.name() + ", or set timeoutSeconds to at least "
-                            + NODETOOL_TIMEOUT);
+                    "use a tcpSocket probe on port " + CassandraPlanner.CQL.name()
+                            + ", or set timeoutSeconds to at least " + NODETOOL_TIMEOUT);
         }
     }
 

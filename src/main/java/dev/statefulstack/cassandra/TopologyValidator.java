@@ -55,8 +55,8 @@ final class TopologyValidator extends ChecksBase {
             "cassandra-seeds-missing",
             "without a seed node, every pod bootstraps a separate cluster",
             CassandraValidator.ENTRYPOINT);
-    private static final Rule SINGLE =
-            Rule.info("cassandra-single-node", "nothing is replicated, and every restart causes downtime", "statefulstack");
+    private static final Rule SINGLE = Rule.info(
+            "cassandra-single-node", "nothing is replicated, and every restart causes downtime", "statefulstack");
     private static final Rule TWO = Rule.warning(
             "cassandra-two-nodes",
             "a quorum of two replicas needs both, so restarting either stops reads and writes at consistency level QUORUM",
@@ -218,7 +218,8 @@ final class TopologyValidator extends ChecksBase {
                     TWO,
                     about,
                     "two nodes in " + center.name(),
-                    "use .replicas(" + minimumReplicas(center) + "); if this cluster is already running, with .initialReplicas(2)");
+                    "use .replicas(" + minimumReplicas(center)
+                            + "); if this cluster is already running, with .initialReplicas(2)");
         }
         return true;
     }
@@ -286,10 +287,10 @@ final class TopologyValidator extends ChecksBase {
                 add(
                         NEW_SEED,
                         about,
-                        part.identity().group() + " was bootstrapped with " + Counts.of(part.initialReplicas(), "pod") + " and has "
-                                + part.identity().replicas(),
-                        "after you have decommissioned the removed pods, call .initialReplicas(" + remainingInitialReplicas(center)
-                                + "), which keeps the current seed list");
+                        part.identity().group() + " was bootstrapped with " + Counts.of(part.initialReplicas(), "pod")
+                                + " and has " + part.identity().replicas(),
+                        "after you have decommissioned the removed pods, call .initialReplicas("
+                                + remainingInitialReplicas(center) + "), which keeps the current seed list");
                 return;
             }
         }

@@ -37,8 +37,7 @@ final class Consul {
                     server.text("name"),
                     List.of("curl", "-s", "http://127.0.0.1:8500/v1/status/leader"),
                     "^\\s*\"",
-                    answer ->
-                            answer.contains("\"\"") ? "it has no leader, so the servers have no quorum" : ""))
+                    answer -> answer.contains("\"\"") ? "it has no leader, so the servers have no quorum" : ""))
             .rules(
                     Probes.unsuitable(
                             Rule.warning(
@@ -93,9 +92,7 @@ final class Consul {
         if (isNewMajor ? !was.isAtLeast(LAST) : is.minor() > was.minor() + 2) {
             return Remedy.fix("upgrade to " + was.major() + "." + next
                     + " first: Consul supports upgrades across at most two minor versions"
-                    + (isNewMajor
-                            ? ", and to " + is.major() + ".0 from " + LAST.major() + "." + LAST.minor()
-                            : ""));
+                    + (isNewMajor ? ", and to " + is.major() + ".0 from " + LAST.major() + "." + LAST.minor() : ""));
         }
         return Remedy.steps().before("Take a snapshot: consul snapshot save.", List.of());
     }

@@ -5,11 +5,11 @@ import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
-import dev.statefulstack.manifest.Server;
 import dev.statefulstack.manifest.PodConfiguration;
+import dev.statefulstack.manifest.Server;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.system.SystemSpec;
 import java.util.List;
@@ -106,7 +106,8 @@ final class Emqx {
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
         return was.major() < NEW_FORMAT && is.major() >= NEW_FORMAT
                 ? Remedy.fix("keep the version: nodes of " + is + " and " + was
-                        + " cannot form a cluster. Create a new StatefulSet with " + is + ", and migrate the clients to it")
+                        + " cannot form a cluster. Create a new StatefulSet with " + is
+                        + ", and migrate the clients to it")
                 : Remedy.steps();
     }
 }

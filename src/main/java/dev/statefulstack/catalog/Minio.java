@@ -56,7 +56,8 @@ final class Minio {
                         + ": each pod would be a separate data store. Deploy a distributed MinIO in a new"
                         + " StatefulSet, and copy the buckets with mc mirror")
                 : Remedy.fix(
-                        "keep " + pods(set) + ": MinIO cannot change the number of drives in a pool. Create another StatefulSet,"
+                        "keep " + pods(set)
+                                + ": MinIO cannot change the number of drives in a pool. Create another StatefulSet,"
                                 + " and add its pods as a second pool: a second argument, after the first one, in both StatefulSets");
     }
 

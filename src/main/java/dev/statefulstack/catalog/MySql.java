@@ -77,8 +77,8 @@ final class MySql {
             .upgrading(
                     "Take a backup: MariaDB does not support downgrades.",
                     "Run mariadb-upgrade in each pod, unless MARIADB_AUTO_UPGRADE is set.")
-            .downgrading(set -> Remedy.fix(
-                    "keep the version: MariaDB does not support downgrades. Load a dump into a new server"))
+            .downgrading(set ->
+                    Remedy.fix("keep the version: MariaDB does not support downgrades. Load a dump into a new server"))
             .credentials(
                     Credential.initialPassword("(MYSQL|MARIADB)_(ROOT_)?PASSWORD", SQL, "mariadb", "-u", "root", "-p"))
             .rules(Probes.unsuitable(

@@ -64,7 +64,8 @@ final class Redpanda {
         Version was = Objects.requireNonNull(SPEC.version(set.before()));
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
         if (was.isBeyond(next(is))) {
-            return Remedy.fix("keep the version: Redpanda does not support a rollback across more than one feature release");
+            return Remedy.fix(
+                    "keep the version: Redpanda does not support a rollback across more than one feature release");
         }
         return Remedy.fix(
                 "keep the version, unless the upgrade is unfinished. Redpanda supports a rollback only while a broker"

@@ -1,5 +1,6 @@
 package dev.statefulstack.catalog;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.catalog.RuleEntry.Reporter;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.SystemComparison;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Every rule that any command can report. The command {@code explain} and the page of rules both show it. */
+@Internal
 public final class RuleCatalog {
     private final Map<String, RuleEntry> entries = new TreeMap<>();
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.catalog;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** One rule id in the {@link RuleCatalog}. Commands and systems may each have their own variant of the rule. */
+@Internal
 public final class RuleEntry {
     /** What reports a rule. */
     public enum Reporter {

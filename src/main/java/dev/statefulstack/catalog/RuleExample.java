@@ -1,5 +1,6 @@
 package dev.statefulstack.catalog;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param what the finding for the wrong manifest
  * @param diff the wrong lines after {@code -}, and the corrected ones after {@code +}
  */
+@Internal
 public record RuleExample(String what, String fix, List<String> diff) {
     /** Returns null if the rule has no example. */
     public static @Nullable RuleExample of(String id) {

@@ -1,6 +1,7 @@
 package dev.statefulstack.catalog;
 
 import dev.statefulstack.adopt.ImportBase;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.cassandra.Cassandra;
 import dev.statefulstack.cassandra.CassandraImport;
 import dev.statefulstack.cassandra.CassandraStack;
@@ -47,6 +48,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The single list of all supported systems. */
+@Internal
 public final class Systems {
     /**
      * A system with a stack.

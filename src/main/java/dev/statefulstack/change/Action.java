@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * may quote a password from the manifests, so print it only through {@link Step#commands()}.
  */
 @CheckReturnValue
+@Internal
 public final class Action {
     /** What the action costs, in ascending order. */
     public enum Impact {

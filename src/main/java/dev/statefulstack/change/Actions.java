@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The actions from which systems build their steps. */
+@Internal
 public final class Actions {
     /** Kinds whose deletion takes stored data with it. */
     private static final List<String> WITH_DATA =

@@ -2,9 +2,9 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.RemainingObjects;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.RemainingObjects;
 import dev.statefulstack.manifest.ServiceDocument;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
@@ -66,8 +66,8 @@ final class AddedAndRemoved {
                 adoptedReleases.add(release(set.before().document()));
             }
         }
-        besides =
-                new RemainingObjects(adoptedReleases.isEmpty() ? List.of() : versions.before().all());
+        besides = new RemainingObjects(
+                adoptedReleases.isEmpty() ? List.of() : versions.before().all());
     }
 
     void check() {
@@ -110,8 +110,8 @@ final class AddedAndRemoved {
                         Remedy.steps()
                                 .before(
                                         "Select the namespace " + was + ", which the manifests no longer name.",
-                                        List.of(Actions.manual(
-                                                "kubectl config set-context --current --namespace=" + Kubectl.word(was)))));
+                                        List.of(Actions.manual("kubectl config set-context --current --namespace="
+                                                + Kubectl.word(was)))));
                 return;
             }
         }
@@ -134,7 +134,9 @@ final class AddedAndRemoved {
      * Why an object of a Helm release must stay when a stack adopts the release's StatefulSets; empty if it can be deleted.
      */
     private String besides(Document document) {
-        if (!StatefulSetPair.isOfHelm(document) || !adoptedReleases.contains(release(document)) || !besides.keeps(document)) {
+        if (!StatefulSetPair.isOfHelm(document)
+                || !adoptedReleases.contains(release(document))
+                || !besides.keeps(document)) {
             return "";
         }
         Document user = besides.userOf(document);

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param destructive a sentence in which <code>{copy}</code> is replaced by the pod with the other copy, and <code>{pod}</code>
  *     by the pod that loses its data; empty for none
  */
+@Internal
 public record Advice(String text, String destructive) {
     private static final String COPY = "{copy}";
 

@@ -56,8 +56,8 @@ final class BudgetChange {
                             Effect.REJECTED,
                             OF_HELM,
                             difference,
-                            "Helm created the PodDisruptionBudget, and " + field + ": " + Values.show(old) + " would stay next to "
-                                    + other + ": " + Values.show(now),
+                            "Helm created the PodDisruptionBudget, and " + field + ": " + Values.show(old)
+                                    + " would stay next to " + other + ": " + Values.show(now),
                             Remedy.steps().recreate(subject.pair().document()));
                 }
             }
@@ -100,7 +100,8 @@ final class BudgetChange {
                     Effect.AT_RISK,
                     BLOCKS,
                     pair.spot("spec"),
-                    now.healthy() + " of " + Counts.of(now.pods(), "pod") + " must stay available, so none can be evicted",
+                    now.healthy() + " of " + Counts.of(now.pods(), "pod")
+                            + " must stay available, so none can be evicted",
                     "set maxUnavailable: 1, or omit the PodDisruptionBudget for a single replica");
         }
         boolean allowedBefore = old != null && old.allowsLoss();

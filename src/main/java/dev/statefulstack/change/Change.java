@@ -63,7 +63,11 @@ public final class Change {
      * @throws UnusableInputException if the two have no object in common, or are for several clusters
      */
     public static Change between(
-            Snapshot before, Snapshot after, List<SystemComparison> systems, KubernetesVersion from, KubernetesVersion to) {
+            Snapshot before,
+            Snapshot after,
+            List<SystemComparison> systems,
+            KubernetesVersion from,
+            KubernetesVersion to) {
         Snapshot.refuseSeveral(before, after);
         Verdicts verdicts = new Verdicts();
         WrongTypes types;
@@ -85,8 +89,8 @@ public final class Change {
         RotationVerdicts credentials = new RotationVerdicts(versions, new Rotations(versions, systems));
         for (Pair pair : pairs) {
             if (pair.before() != null && pair.after() != null) {
-                boolean differs =
-                        checkExisting(pair, pair.before(), pair.after(), versions, systems, credentials, verdicts, rolling);
+                boolean differs = checkExisting(
+                        pair, pair.before(), pair.after(), versions, systems, credentials, verdicts, rolling);
                 if (differs || types.isCorrected(pair.after())) {
                     applied.add(pair.after());
                 }
@@ -373,7 +377,9 @@ public final class Change {
 
     /** One line: {@code 1 rejected, 1 rolls 3 pods, 4 in place}. */
     public String summary() {
-        long open = skippedFiles.stream().filter(SkippedFile.Compared::affectsCluster).count();
+        long open = skippedFiles.stream()
+                .filter(SkippedFile.Compared::affectsCluster)
+                .count();
         return TextReport.summary(verdicts) + (open == 0 ? "" : ", " + open + " not compared");
     }
 

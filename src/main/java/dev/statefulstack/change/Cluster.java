@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -22,6 +23,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A live cluster, accessed through the user's kubectl. {@code plan} only reads it, and never reads Secrets. */
+@Internal
 public final class Cluster {
     /** The kinds that stacks generate, apart from custom resources. */
     private static final String KINDS =

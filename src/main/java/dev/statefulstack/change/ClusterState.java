@@ -174,7 +174,10 @@ final class ClusterState {
         List<Verdict> all = new ArrayList<>();
         for (Verdict verdict : verdicts) {
             Document stored = sets.get(Matching.key(verdict.spot().object().document()));
-            all.add(stored != null && verdict.effect() == Effect.ROLLS ? RecentlyReadyPods.waitFor(verdict, stored) : verdict);
+            all.add(
+                    stored != null && verdict.effect() == Effect.ROLLS
+                            ? RecentlyReadyPods.waitFor(verdict, stored)
+                            : verdict);
         }
         return all;
     }

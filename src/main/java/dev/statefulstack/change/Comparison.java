@@ -220,7 +220,9 @@ final class Comparison {
             return false;
         }
         boolean asText = byBytes && path.size() > 1 && path.get(1).equals("template");
-        return asText ? Quantities.hasSameCanonicalForm(old.text(), now.text()) : Quantities.isEqual(old.text(), now.text());
+        return asText
+                ? Quantities.hasSameCanonicalForm(old.text(), now.text())
+                : Quantities.isEqual(old.text(), now.text());
     }
 
     private Difference difference(

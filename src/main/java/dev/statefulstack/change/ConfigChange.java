@@ -147,12 +147,13 @@ final class ConfigChange {
                             .after(
                                     "Remove keys that are still in Secrets.",
                                     List.of(Actions.call(
-                                            pair.document(),
-                                            "patch",
-                                            "secret",
-                                            pair.name(),
-                                            "-p",
-                                            "{\"data\":{\"" + key + "\":null}}").deletingData())));
+                                                    pair.document(),
+                                                    "patch",
+                                                    "secret",
+                                                    pair.name(),
+                                                    "-p",
+                                                    "{\"data\":{\"" + key + "\":null}}")
+                                            .deletingData())));
         }
         return kept;
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.Dns;
 import dev.statefulstack.tree.MapNode;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every call returns a changed copy.
  */
+@Internal
 public final class Credential {
     /** When a new value reaches the server. */
     public enum Read {

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param recovery null where it is not known
  * @param onceRunning what to change in such a StatefulSet after its cluster has bootstrapped; empty for nothing
  */
+@Internal
 public record Diagnostics(
         Predicate<Workload> owns,
         BiFunction<Workload, String, List<HealthCheck>> healthChecks,

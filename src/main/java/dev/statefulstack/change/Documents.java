@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.PodReferences;
@@ -21,6 +22,7 @@ import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /** All manifests of one version, indexed so that a lookup takes time proportional to its result. */
+@Internal
 public final class Documents {
     private static final String SEPARATORS = " \t\n,;=@\"'/[](){}:";
 

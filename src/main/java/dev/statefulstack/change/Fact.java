@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
 /**
@@ -17,6 +18,7 @@ import java.util.List;
  * @param next a command that shows more or fixes it, to run in the container that answered; empty to repeat the health check
  * @param position how recent a member's data is; larger is newer
  */
+@Internal
 public record Fact(Kind kind, String pod, String what, Advice advice, List<String> next, long position) {
     /** In place of a pod's name. */
     public static final String CLUSTER = "*";

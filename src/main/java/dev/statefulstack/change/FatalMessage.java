@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
  * @param diagnosticCommand a command to run in another member as the first step of the fix; empty for none
  * @param condition what must be true of the StatefulSet for the advice to apply
  */
+@Internal
 public record FatalMessage(String regex, Advice advice, List<String> diagnosticCommand, Predicate<Workload> condition) {
     public FatalMessage {
         diagnosticCommand = List.copyOf(diagnosticCommand);

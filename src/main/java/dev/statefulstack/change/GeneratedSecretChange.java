@@ -69,7 +69,8 @@ final class GeneratedSecretChange {
             String secret = Secrets.providedBy(document);
             if (pair.before() == null
                     && Secrets.isCertificate(document)
-                    && newCas.contains(pair.namespace() + "/" + Nodes.text(document.root(), "spec", "issuerRef", "name"))
+                    && newCas.contains(
+                            pair.namespace() + "/" + Nodes.text(document.root(), "spec", "issuerRef", "name"))
                     && inUse.contains(pair.namespace() + "/" + secret)) {
                 verdicts.add(
                         Effect.AT_RISK,

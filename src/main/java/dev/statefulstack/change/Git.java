@@ -42,7 +42,8 @@ final class Git {
      */
     String base(String revision) {
         if (revision.isEmpty() || revision.startsWith("-")) {
-            throw new UnusableInputException("'" + revision + "' is not a git revision; specify one such as origin/main");
+            throw new UnusableInputException(
+                    "'" + revision + "' is not a git revision; specify one such as origin/main");
         }
         try {
             run(revision, "cat-file", "-e", revision + "^{commit}");

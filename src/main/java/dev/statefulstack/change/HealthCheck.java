@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  * @param answer is found in every valid response, on standard output or standard error; other output is an error message
  * @param facts what a response proves
  */
+@Internal
 public record HealthCheck(String container, List<String> program, Pattern answer, Function<String, List<Fact>> facts) {
     public HealthCheck {
         program = List.copyOf(program);
@@ -28,7 +30,8 @@ public record HealthCheck(String container, List<String> program, Pattern answer
     }
 
     /** For answers that prove any number of facts. */
-    public static HealthCheck of(String container, List<String> program, String answer, Function<String, List<Fact>> facts) {
+    public static HealthCheck of(
+            String container, List<String> program, String answer, Function<String, List<Fact>> facts) {
         return new HealthCheck(container, program, Pattern.compile(answer), facts);
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Workload;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** kubectl commands that are safe to paste into a shell, whatever the manifests contain. */
+@Internal
 public final class Kubectl {
     /** No cluster runs more pods of one StatefulSet. The limit keeps an absurd replica count from exhausting memory. */
     static final int MAX_PODS = 10_000;

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts what the line proves
  * @param resolvedBy a later line with this pattern cancels the message; null for none
  */
+@Internal
 public record LogMessage(
         Pattern pattern,
         Function<String, List<Fact>> facts,

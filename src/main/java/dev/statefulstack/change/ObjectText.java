@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.Nodes;
@@ -7,10 +8,10 @@ import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.Position;
+import dev.statefulstack.yaml.ParsedFile;
 import dev.statefulstack.yaml.YamlDocument;
 import dev.statefulstack.yaml.YamlProblem;
 import dev.statefulstack.yaml.YamlReader;
-import dev.statefulstack.yaml.ParsedFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.Map;
  * The objects of a YAML string that is to be written out again. A {@link Snapshot} skips what it cannot compare; here every
  * document is either an object or an error.
  */
+@Internal
 public final class ObjectText {
     /** Why a part of the string cannot be written. */
     public record Mistake(String what, String fix) {}

@@ -1,10 +1,12 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import java.math.BigDecimal;
 import java.util.List;
 
 /** What an {@link Action} does. {@link ShellLine} prints each kind for {@code plan}, and {@code apply} runs it. */
+@Internal
 public sealed interface Operation {
     /** A kubectl call that changes or reads an object, and returns at once. */
     record Call(List<String> arguments) implements Operation {

@@ -28,7 +28,8 @@ final class OtherChange {
     static {
         IMMUTABLE_FIELDS.put("RoleBinding", List.of("roleRef"));
         IMMUTABLE_FIELDS.put("ClusterRoleBinding", List.of("roleRef"));
-        IMMUTABLE_FIELDS.put("StorageClass", List.of("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode"));
+        IMMUTABLE_FIELDS.put(
+                "StorageClass", List.of("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode"));
         IMMUTABLE_FIELDS.put("PriorityClass", List.of("value", "preemptionPolicy"));
         IMMUTABLE_FIELDS.put("RuntimeClass", List.of("handler"));
         IMMUTABLE_FIELDS.put("IngressClass", List.of("spec.controller"));
@@ -80,7 +81,9 @@ final class OtherChange {
     private static boolean isImmutable(String kind, Difference difference) {
         List<String> free = MUTABLE_FIELDS.get(kind);
         if (free != null) {
-            return difference.startsWith("spec") && !free.contains(difference.segment(1)) && !isMutable(kind, difference);
+            return difference.startsWith("spec")
+                    && !free.contains(difference.segment(1))
+                    && !isMutable(kind, difference);
         }
         String path = difference.path(0) + ".";
         return IMMUTABLE_FIELDS.getOrDefault(kind, List.of()).stream().anyMatch(field -> path.startsWith(field + "."));

@@ -106,7 +106,8 @@ final class Overview {
     private Set<String> objects(Effect effect) {
         Set<String> objects = new LinkedHashSet<>();
         change.of(List.of(effect))
-                .forEach(verdict -> objects.add(verdict.spot().object().document().toString()));
+                .forEach(verdict ->
+                        objects.add(verdict.spot().object().document().toString()));
         return objects;
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.Node;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param before null where the object is new
  * @param after null where the object was removed
  */
+@Internal
 public record Pair(@Nullable Document before, @Nullable Document after) {
     public Pair {
         if (before == null && after == null) {

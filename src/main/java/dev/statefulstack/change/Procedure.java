@@ -153,7 +153,8 @@ final class Procedure {
         for (Map.Entry<String, List<Document>> file : files.entrySet()) {
             DeferredClients deferred = DeferredClients.in(file.getValue(), clients, servers);
             if (!deferred.documents().isEmpty()) {
-                last.add(new Operation.Apply(file.getKey(), false, deferred.selector(), List.copyOf(deferred.documents())));
+                last.add(new Operation.Apply(
+                        file.getKey(), false, deferred.selector(), List.copyOf(deferred.documents())));
             }
             List<Document> documents = file.getValue().stream()
                     .filter(document -> !deferred.has(document))
@@ -191,7 +192,9 @@ final class Procedure {
 
     /** What was read from standard input cannot be read again. */
     private static String unsaved(Set<String> files) {
-        return files.contains("") ? " The manifests are not in a file: generate them again, and pipe them to kubectl apply." : "";
+        return files.contains("")
+                ? " The manifests are not in a file: generate them again, and pipe them to kubectl apply."
+                : "";
     }
 
     private static String file(Document document) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one of the user's programs, such as git or kubectl. */
+@Internal
 public final class Program {
     /** The output and exit code of a run. */
     public static final class Answer {

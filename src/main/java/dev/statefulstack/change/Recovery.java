@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;
 
@@ -8,6 +9,7 @@ import java.util.List;
  * Fact#hasData} and the bootstrap gate's log line show that.
  */
 @FunctionalInterface
+@Internal
 public interface Recovery {
     /**
      * The shell lines for {@code recover:}, which must work as printed; build them with {@link Kubectl}. They may wipe the empty

@@ -54,7 +54,8 @@ final class Recreation {
         List<String> pods = Kubectl.pods(after);
         pods.retainAll(Kubectl.pods(before));
         if (!addedClaims().isEmpty()) {
-            // The controller stops at the lowest ordinal whose volumes differ from the templates (FailedUpdate events), which
+            // The controller stops at the lowest ordinal whose volumes differ from the templates (FailedUpdate events),
+            // which
             // blocks the rollout and all higher pods until that one is replaced. Tested on 1.34.1.
             Collections.reverse(pods);
             remedy.then(Actions.replace(after, pods));

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Workload;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * What to do about a verdict: another change of the manifests, or steps around their apply. {@link Procedure} puts the
  * steps of all verdicts in one order.
  */
+@Internal
 public final class Remedy {
     private String fix;
     private final List<Step> before = new ArrayList<>();
@@ -76,7 +78,8 @@ public final class Remedy {
             keepVolumes(old, "whenScaled", "is scaled to zero");
         }
         notes.add("All pods of " + old.document() + " stop first, and then start with the new settings.");
-        stop.add(Actions.call(old.document(), "scale", "statefulset/" + old.name(), "--replicas=0").disrupting());
+        stop.add(Actions.call(old.document(), "scale", "statefulset/" + old.name(), "--replicas=0")
+                .disrupting());
         stop.add(Actions.gone(old, Kubectl.pods(old)));
         return then(Actions.rolled(set.after()));
     }
@@ -135,7 +138,8 @@ public final class Remedy {
         List<Action> commands = new ArrayList<>();
         for (String pod : set.isClaimDeleted() ? List.<String>of() : set.removedPods()) {
             for (String claim : Recreation.claims(set.before()).keySet()) {
-                commands.add(Actions.call(set.before().document(), "delete", "pvc", claim + "-" + pod).deletingData());
+                commands.add(Actions.call(set.before().document(), "delete", "pvc", claim + "-" + pod)
+                        .deletingData());
             }
         }
         return commands.isEmpty() ? this : after(RemovedVolumes.title(set), set.keptPods() == 0 ? List.of() : commands);

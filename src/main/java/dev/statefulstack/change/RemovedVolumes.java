@@ -1,9 +1,11 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.HashSet;
 import java.util.List;
 
 /** The step that deletes the PVCs of removed members. Manifests show no data, so it names the members that must have it by then. */
+@Internal
 public final class RemovedVolumes {
     private static final Advice DELETE =
             new Advice("", "Delete the PVCs of {pod} once their data is on {copy}, and everything works without them");

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -20,6 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Derives verdicts and steps from changed credentials, for all systems. */
+@Internal
 public final class RotationVerdicts {
     /** Systems also use it for settings that are not credentials. */
     public static final Rule TOGETHER = Rule.warning(
@@ -167,7 +169,8 @@ public final class RotationVerdicts {
         }
         switch (credential.read()) {
             case BOOTSTRAP -> bootstrap(rotation);
-            case STORED_IN_SERVER -> changeInServer(rotation, draft(Effect.AT_RISK, STORED_IN_SERVER, rotation, Remedy.steps()));
+            case STORED_IN_SERVER ->
+                changeInServer(rotation, draft(Effect.AT_RISK, STORED_IN_SERVER, rotation, Remedy.steps()));
             case JOB -> job(rotation);
             case RELOAD, START -> serverFirst(rotation);
         }

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Notes on settings that should change after a cluster has bootstrapped, and that the new manifests still lack. */
+@Internal
 public final class RunningNotes {
     private RunningNotes() {}
 

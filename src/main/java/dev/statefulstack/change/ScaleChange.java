@@ -114,7 +114,9 @@ final class ScaleChange {
             return new ScaleContract(Effect.IN_PLACE, UP, "", Remedy.steps().then(Actions.rolled(after)));
         }
         Remedy remedy = Remedy.steps()
-                .before("Move data and votes off " + shown(set.removedPods()) + ", with the system's own tools.", List.of());
+                .before(
+                        "Move data and votes off " + shown(set.removedPods()) + ", with the system's own tools.",
+                        List.of());
         return new ScaleContract(Effect.AT_RISK, DOWN, majority(before, after), RemovedVolumes.manually(remedy, set));
     }
 

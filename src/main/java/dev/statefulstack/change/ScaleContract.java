@@ -1,8 +1,10 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 
 /** What scaling means for a system, and which steps it needs. */
+@Internal
 public record ScaleContract(Effect effect, Rule rule, String what, Remedy remedy) {
     /**
      * For a number of replicas that the system does not support.

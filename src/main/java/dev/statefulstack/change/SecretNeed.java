@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param provider the kind of the object among the manifests that is the Secret or creates it; empty for none
  * @param certificate set where servers present {@code tls.crt} and {@code tls.key} of this Secret
  */
+@Internal
 public record SecretNeed(
         String namespace,
         String name,

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Credential.Format;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Derives from any manifests which Secrets they need, and from each system's {@link Credential}s what the keys hold. */
+@Internal
 public final class SecretNeeds {
     /** A credential of a workload in one key. */
     private record Use(Workload workload, Credential credential) {}
@@ -132,8 +134,10 @@ public final class SecretNeeds {
         if (uses.isEmpty()) {
             References original = original(secret, key);
             return original == null
-                    ? SecretNeed.Key.manual(key.equals(SecretNeed.PULL_CREDENTIALS) ? "credentials of the registry" : "", "")
-                    : SecretNeed.Key.manual("copy from " + original.namespace + "/" + original.name, original.namespace);
+                    ? SecretNeed.Key.manual(
+                            key.equals(SecretNeed.PULL_CREDENTIALS) ? "credentials of the registry" : "", "")
+                    : SecretNeed.Key.manual(
+                            "copy from " + original.namespace + "/" + original.name, original.namespace);
         }
         Credential first = uses.get(0).credential();
         if (format == Format.MANUAL) {
@@ -175,8 +179,7 @@ public final class SecretNeeds {
             if (!other.namespace.equals(copy.namespace)
                     && !uses.isEmpty()
                     && copy.readers.stream()
-                            .allMatch(reader ->
-                                    services.isCalledBy(uses.get(0).workload(), reader))) {
+                            .allMatch(reader -> services.isCalledBy(uses.get(0).workload(), reader))) {
                 found.add(other);
             }
         }
@@ -188,8 +191,8 @@ public final class SecretNeeds {
             return null;
         }
         List<Use> uses = new ArrayList<>(secret.uses(SecretNeed.CERTIFICATE, Format.CERTIFICATE));
-        uses.sort((one, other) ->
-                stackOf(one.workload().document()).compareTo(stackOf(other.workload().document())));
+        uses.sort((one, other) -> stackOf(one.workload().document())
+                .compareTo(stackOf(other.workload().document())));
         Set<String> names = new LinkedHashSet<>();
         Set<String> reloads = new LinkedHashSet<>();
         for (Use use : uses) {

@@ -30,13 +30,9 @@ final class ServiceChange {
             "the API server silently keeps the old clusterIP: None",
             "kubernetes/kubernetes pkg/registry/core/service/storage patchAllocatedValues");
     private static final Rule LOAD_BALANCER_CLASS = Rule.fatal(
-            "service-load-balancer-class-immutable",
-            "loadBalancerClass is immutable once it is set",
-            SOURCE);
+            "service-load-balancer-class-immutable", "loadBalancerClass is immutable once it is set", SOURCE);
     private static final Rule HEALTH_CHECK = Rule.fatal(
-            "service-health-check-port-immutable",
-            "healthCheckNodePort is immutable once it is allocated",
-            SOURCE);
+            "service-health-check-port-immutable", "healthCheckNodePort is immutable once it is allocated", SOURCE);
     private static final Rule FAMILY =
             Rule.fatal("service-ip-family-immutable", "the primary IP family is immutable", SOURCE);
     private static final Rule SELECTOR = Rule.error(
@@ -205,7 +201,8 @@ final class ServiceChange {
     private Remedy recreate() {
         return Remedy.steps()
                 .replace(
-                        after + " is deleted and created again: its DNS names do not resolve in between, and resolvers may"
+                        after
+                                + " is deleted and created again: its DNS names do not resolve in between, and resolvers may"
                                 + " cache that for 30 seconds.",
                         List.of(Actions.delete(after)));
     }

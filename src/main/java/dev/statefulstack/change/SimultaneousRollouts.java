@@ -31,7 +31,8 @@ final class SimultaneousRollouts {
         this.verdicts = verdicts;
     }
 
-    static void check(Versions versions, List<StatefulSetPair> rolling, List<SystemComparison> systems, Verdicts verdicts) {
+    static void check(
+            Versions versions, List<StatefulSetPair> rolling, List<SystemComparison> systems, Verdicts verdicts) {
         new SimultaneousRollouts(systems, verdicts).check(versions, rolling);
     }
 

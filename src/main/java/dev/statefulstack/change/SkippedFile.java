@@ -45,7 +45,8 @@ record SkippedFile(String file, Position position, String what, String content, 
 
     private static Map<String, String> parts(List<SkippedFile> asides) {
         Map<String, String> parts = new HashMap<>();
-        asides.forEach(aside -> parts.merge(aside.file(), aside.content(), (one, other) -> one.isEmpty() ? other : one));
+        asides.forEach(
+                aside -> parts.merge(aside.file(), aside.content(), (one, other) -> one.isEmpty() ? other : one));
         return parts;
     }
 }

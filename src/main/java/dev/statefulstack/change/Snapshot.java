@@ -144,7 +144,9 @@ public final class Snapshot {
             String other = place.substring(0, path)
                     + dot
                     + slashes(Path.of(place.substring(path)).resolve(missing).normalize());
-            return git.has(below(other, KUSTOMIZATION)) ? new VersionFiles.ExternalFolder(other, files(git, other)) : null;
+            return git.has(below(other, KUSTOMIZATION))
+                    ? new VersionFiles.ExternalFolder(other, files(git, other))
+                    : null;
         });
         Snapshot all = required(new Snapshot(place, read, true, false));
         return isFile ? all.asPart() : all;
@@ -181,7 +183,8 @@ public final class Snapshot {
         int colon = place.indexOf(':');
         if (colon > 0 && !Files.exists(Path.of(place))) {
             String path = place.substring(colon + 1);
-            // Without a leading dot, git resolves the path from the repository's root. Source: gitrevisions(7), <rev>:<path>.
+            // Without a leading dot, git resolves the path from the repository's root. Source: gitrevisions(7),
+            // <rev>:<path>.
             boolean isRelative = path.startsWith("./") || path.startsWith("../");
             Path start = Path.of(isRelative ? "" : new Git(Path.of(".")).prefix());
             return slashes(start.relativize(Path.of(path).normalize()));
@@ -306,7 +309,8 @@ public final class Snapshot {
     private static Snapshot required(Snapshot snapshot) {
         if (snapshot.documents.isEmpty()) {
             StringBuilder others = new StringBuilder();
-            for (SkippedFile aside : snapshot.skippedFiles.subList(0, Math.min(MAX_SKIPPED_FILES, snapshot.skippedFiles.size()))) {
+            for (SkippedFile aside :
+                    snapshot.skippedFiles.subList(0, Math.min(MAX_SKIPPED_FILES, snapshot.skippedFiles.size()))) {
                 others.append("\n  ").append(aside.position()).append(": ").append(aside.what());
             }
             throw new UnusableInputException(snapshot.name + ": no manifests found" + others);
@@ -382,7 +386,8 @@ public final class Snapshot {
 
     /** Marks the snapshot as a single file, next to which there may be others. */
     private Snapshot asPart() {
-        return new Snapshot(name, new VersionFiles.Content(documents, skippedFiles, builds), files, revision, complete, true);
+        return new Snapshot(
+                name, new VersionFiles.Content(documents, skippedFiles, builds), files, revision, complete, true);
     }
 
     /** Whether it is a single file, beside which there may be others. */

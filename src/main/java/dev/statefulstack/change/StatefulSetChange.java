@@ -137,8 +137,8 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                 : remedy.after(
                         "When you are sure that you will not roll back, delete Helm's release records. Do not run helm uninstall: it"
                                 + " would delete these objects.",
-                        List.of(Actions.call(
-                                before.document(), "delete", "secret", "-l", "owner=helm,name=" + release).endingRollback()));
+                        List.of(Actions.call(before.document(), "delete", "secret", "-l", "owner=helm,name=" + release)
+                                .endingRollback()));
     }
 
     private List<Difference> fieldsLeft() {
@@ -285,7 +285,8 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     Effect.AT_RISK,
                     MAX_UNAVAILABLE_MAJORITY,
                     difference,
-                    difference.values() + ": " + after.replicas() + " voting members tolerate " + Counts.of(most, "failure"),
+                    difference.values() + ": " + after.replicas() + " voting members tolerate "
+                            + Counts.of(most, "failure"),
                     "remove the field, or set it to " + Math.max(1, most) + " at most");
         } else {
             subject.inPlace(difference, "from the next rollout on");

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServerBase;
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** A StatefulSet in both versions. */
+@Internal
 public record StatefulSetPair(Pair pair, Workload before, Workload after) {
     /** The pods that scaling down deletes, the highest ordinal first. */
     public List<String> removedPods() {

@@ -48,7 +48,9 @@ public final class Step {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Step step && title.equals(step.title) && commands().equals(step.commands());
+        return other instanceof Step step
+                && title.equals(step.title)
+                && commands().equals(step.commands());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
@@ -7,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A system's rules for {@code plan}: what a change between two versions means for its members. */
+@Internal
 public interface SystemComparison {
     /** The rules that its verdicts use. By default, those that its class declares. */
     default List<Rule> rules() {

@@ -8,6 +8,7 @@ import java.util.List;
 final class TemplateChange {
     /** The path of the verdicts about a pod template. */
     static final String PATH = "spec.template";
+
     private static final Rule ROLLS = Rule.info(
             "sts-rolls",
             "any change to the pod template replaces all pods, one at a time: each must be ready before the next is replaced"

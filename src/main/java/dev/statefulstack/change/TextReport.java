@@ -67,7 +67,9 @@ final class TextReport {
         asides.sort(Comparator.comparing(aside -> !aside.affectsCluster()));
         for (SkippedFile.Compared told : asides.subList(0, Math.min(MAX_SKIPPED_FILES, asides.size()))) {
             SkippedFile aside = told.skipped();
-            out.append("  ").append(Printable.line(place(aside.position()))).append(told.affectsCluster() ? " (changed)" : "");
+            out.append("  ")
+                    .append(Printable.line(place(aside.position())))
+                    .append(told.affectsCluster() ? " (changed)" : "");
             out.append(": ").append(Printable.line(aside.what())).append('\n');
         }
         int more = asides.size() - MAX_SKIPPED_FILES;
@@ -87,7 +89,12 @@ final class TextReport {
         objects.forEach((object, verdicts) -> {
             Verdict first = verdicts.get(0);
             List<Object> key = verdicts.size() == 1 && first.spot().path().isEmpty()
-                    ? List.of(label(first), first.rule(), first.what(), first.allowed(), first.remedy().fix())
+                    ? List.of(
+                            label(first),
+                            first.rule(),
+                            first.what(),
+                            first.allowed(),
+                            first.remedy().fix())
                     : List.of(object);
             groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(verdicts);
         });

@@ -1,10 +1,12 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Collects verdicts. */
+@Internal
 public final class Verdicts {
     private final List<Verdict> all = new ArrayList<>();
 

@@ -8,11 +8,11 @@ import dev.statefulstack.manifest.Kustomizations;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Position;
+import dev.statefulstack.yaml.ParsedFile;
 import dev.statefulstack.yaml.Source;
 import dev.statefulstack.yaml.YamlDocument;
 import dev.statefulstack.yaml.YamlProblem;
 import dev.statefulstack.yaml.YamlReader;
-import dev.statefulstack.yaml.ParsedFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,7 +93,8 @@ final class VersionFiles {
             for (Source source : more) {
                 ParsedFile text = YamlReader.read(source.name(), source.bytes());
                 texts.put(source, text);
-                text.documents().forEach(document -> files.roots.put(files.relativePath(source.name()), document.root()));
+                text.documents()
+                        .forEach(document -> files.roots.put(files.relativePath(source.name()), document.root()));
             }
             more.clear();
             files.kustomizations = new Kustomizations(files.roots);

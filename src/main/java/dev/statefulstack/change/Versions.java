@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Both versions of all manifests. */
+@Internal
 public final class Versions {
     private final Documents before;
     private final Documents after;
@@ -36,7 +38,8 @@ public final class Versions {
         }
         found.sort(Comparator.comparing(set -> Matching.key(set.pair().document())));
         sets = List.copyOf(found);
-        sets.forEach(set -> podsByService.merge(service(set.after()), set.after().replicas(), Integer::sum));
+        sets.forEach(
+                set -> podsByService.merge(service(set.after()), set.after().replicas(), Integer::sum));
     }
 
     private static String service(Workload set) {

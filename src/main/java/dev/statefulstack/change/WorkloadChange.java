@@ -137,7 +137,8 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
                         TemplateChange.spot(subject, differences),
                         TemplateChange.fields(differences) + "\n" + how,
                         RequiredSecrets.check(subject.pair(), rotations)
-                                .withDowntime(!paused && pods > 0 && strategy.equals("Recreate") ? "strategy Recreate" : "")
+                                .withDowntime(
+                                        !paused && pods > 0 && strategy.equals("Recreate") ? "strategy Recreate" : "")
                                 .then(
                                         paused || strategy.equals("OnDelete")
                                                 ? List.of()

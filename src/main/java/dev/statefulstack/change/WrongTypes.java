@@ -105,9 +105,7 @@ final class WrongTypes {
                             first.value().position(),
                             pair.spot().after()),
                     "in the old version, " + what(first),
-                    first.isVariable()
-                            ? first.fix()
-                            : "compare the new version with the cluster: plan --live FOLDER");
+                    first.isVariable() ? first.fix() : "compare the new version with the cluster: plan --live FOLDER");
             corrected.add(now);
             was = isClear(inOld) ? was : now;
         }

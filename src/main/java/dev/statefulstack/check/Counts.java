@@ -1,6 +1,9 @@
 package dev.statefulstack.check;
 
+import dev.statefulstack.annotation.Internal;
+
 /** A number with the singular or plural that it takes. */
+@Internal
 public final class Counts {
     private Counts() {}
 

@@ -1,8 +1,10 @@
 package dev.statefulstack.check;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collection;
 
 /** Suggests a correction for a misspelt name, by edit distance. */
+@Internal
 public final class Nearest {
     private Nearest() {}
 

@@ -1,8 +1,10 @@
 package dev.statefulstack.check;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Locale;
 
 /** Escapes untrusted text for a terminal: control characters could drive it, and bidirectional marks could reorder text. */
+@Internal
 public final class Printable {
     private Printable() {}
 

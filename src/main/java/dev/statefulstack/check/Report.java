@@ -1,11 +1,13 @@
 package dev.statefulstack.check;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** Collects findings. */
+@Internal
 public final class Report {
     /** Up to this size a linear scan is faster than a set, and loads no classes at startup. */
     private static final int FEW = 16;

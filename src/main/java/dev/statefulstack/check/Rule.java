@@ -1,5 +1,6 @@
 package dev.statefulstack.check;
 
+import dev.statefulstack.annotation.Internal;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param fixInJava the fix to show instead if a stack generated the manifest; empty to always show the finding's own fix
  * @param replaced ids of general rules that this rule supersedes for the same object
  */
+@Internal
 public record Rule(
         String id,
         Severity severity,

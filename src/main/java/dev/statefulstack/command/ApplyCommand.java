@@ -53,7 +53,9 @@ final class ApplyCommand implements Callable<Integer> {
             description = "Does not ask. It does not cover steps that delete data or end rollback.")
     private boolean yes;
 
-    @Option(names = "--delete-data", description = "Also runs steps that delete data, such as the PVCs of removed members.")
+    @Option(
+            names = "--delete-data",
+            description = "Also runs steps that delete data, such as the PVCs of removed members.")
     private boolean deleteData;
 
     @Option(
@@ -75,16 +77,21 @@ final class ApplyCommand implements Callable<Integer> {
             description = "Applies a change that is at risk by this rule, although no step removes the risk.")
     private final List<String> acceptedRisks = new ArrayList<>();
 
-    @Option(names = "--repair", description = "Disrupts a system even if it is unhealthy, because this change is the repair.")
+    @Option(
+            names = "--repair",
+            description = "Disrupts a system even if it is unhealthy, because this change is the repair.")
     private boolean repair;
 
-    @Option(names = "--ignore-gitops", description = "Changes objects that Argo CD or Flux manage. Pause the tool first.")
+    @Option(
+            names = "--ignore-gitops",
+            description = "Changes objects that Argo CD or Flux manage. Pause the tool first.")
     private boolean ignoreGitOps;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "For one command, and for a wait without progress, such as 90s or 6h. Default: ${DEFAULT-VALUE}")
+            description =
+                    "For one command, and for a wait without progress, such as 90s or 6h. Default: ${DEFAULT-VALUE}")
     private String timeout = "15m";
 
     @Mixin
@@ -130,8 +137,8 @@ final class ApplyCommand implements Callable<Integer> {
 
     private Duration timeout() {
         if (!timeout.matches("[1-9][0-9]{0,4}[smh]")) {
-            throw new UnusableInputException(
-                    "--timeout: '" + timeout + "' is not a duration\n  fix: write a number and a unit, such as 90s, 15m or 6h");
+            throw new UnusableInputException("--timeout: '" + timeout
+                    + "' is not a duration\n  fix: write a number and a unit, such as 90s, 15m or 6h");
         }
         return Duration.parse("PT" + timeout.toUpperCase(Locale.ROOT));
     }

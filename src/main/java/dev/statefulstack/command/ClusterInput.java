@@ -67,8 +67,9 @@ final class ClusterInput {
             return ofProject(sources.project(err, Progress.NONE));
         }
         if (sources.areGiven()) {
-            throw new UnusableInputException("'" + input + "' and --classes, --provider or --scripts both name manifests"
-                    + "\n  fix: leave out one of them");
+            throw new UnusableInputException(
+                    "'" + input + "' and --classes, --provider or --scripts both name manifests"
+                            + "\n  fix: leave out one of them");
         }
         if (input.endsWith(".jsh")) {
             return ofProject(sources.project(FileNames.path(input), err));
@@ -82,8 +83,9 @@ final class ClusterInput {
                 .map(Snapshot.InCluster::name)
                 .toList();
         if (clusters.size() > 1) {
-            throw new UnusableInputException(input + " has manifests of several clusters\n  fix: name the directory of one: "
-                    + String.join(" or ", clusters));
+            throw new UnusableInputException(
+                    input + " has manifests of several clusters\n  fix: name the directory of one: "
+                            + String.join(" or ", clusters));
         }
         return manifests;
     }

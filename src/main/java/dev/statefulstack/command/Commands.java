@@ -1,5 +1,6 @@
 package dev.statefulstack.command;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.files.FileNames;
 import dev.statefulstack.files.Utf8Stream;
 import dev.statefulstack.project.Layout;
@@ -26,6 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         synopsisSubcommandLabel = "COMMAND")
+@Internal
 public final class Commands {
     /** In the order of the help. */
     private static final List<Class<?>> ALL = List.of(

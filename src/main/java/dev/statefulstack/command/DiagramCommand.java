@@ -11,7 +11,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "diagram",
-        description = "Prints a Mermaid diagram of any manifests: Services, workloads, pods, connections and allowed traffic.",
+        description =
+                "Prints a Mermaid diagram of any manifests: Services, workloads, pods, connections and allowed traffic.",
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
@@ -51,7 +52,8 @@ final class DiagramCommand implements Callable<Integer> {
         if (arrows <= MAX_EDGES && diagram.length() <= MAX_TEXT_SIZE) {
             return "";
         }
-        return "note: Mermaid draws up to " + MAX_EDGES + " arrows and " + MAX_TEXT_SIZE + " characters, but this diagram has "
+        return "note: Mermaid draws up to " + MAX_EDGES + " arrows and " + MAX_TEXT_SIZE
+                + " characters, but this diagram has "
                 + arrows + " and " + diagram.length() + "; pass a smaller directory"
                 + (clusters.isEmpty() ? "" : ", such as " + clusters.get(0)) + "\n";
     }

@@ -42,11 +42,7 @@ import picocli.CommandLine.ParentCommand;
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {
-            "0:no problem was found",
-            "1:a problem was found",
-            "2:no StatefulSet can be read"
-        })
+        exitCodeList = {"0:no problem was found", "1:a problem was found", "2:no StatefulSet can be read"})
 final class DoctorCommand implements Callable<Integer> {
     private static final String KINDS =
             "statefulsets,pods,services,endpointslices,persistentvolumeclaims,poddisruptionbudgets,events";
@@ -155,8 +151,9 @@ final class DoctorCommand implements Callable<Integer> {
         unseen.add(Doctor.DNS);
         Doctor doctor = new Doctor(objects, unseen, Systems.diagnostics());
         if (!doctor.hasStatus()) {
-            throw new UnusableInputException(file + " contains manifests, not the live state of a cluster\n  fix: kubectl get "
-                    + KINDS + " -o yaml > state.yaml");
+            throw new UnusableInputException(
+                    file + " contains manifests, not the live state of a cluster\n  fix: kubectl get " + KINDS
+                            + " -o yaml > state.yaml");
         }
         return doctor;
     }

@@ -25,7 +25,8 @@ import picocli.CommandLine.ParentCommand;
         footerHeading = "%nExamples:%n",
         footer = {"  statefulstack explain sts-service-missing", "  statefulstack explain | grep kafka"},
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {"0:the rule was explained, or the rules were listed", "2:the id or the command line is invalid"})
+        exitCodeList = {"0:the rule was explained, or the rules were listed", "2:the id or the command line is invalid"
+        })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
 final class ExplainCommand implements Callable<Integer> {
     private static final int MAX_SUGGESTIONS = 8;

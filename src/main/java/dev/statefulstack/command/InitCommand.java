@@ -59,7 +59,8 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "The name of the stack, which cannot change after the first apply. Default: the system's name")
+            description =
+                    "The name of the stack, which cannot change after the first apply. Default: the system's name")
     private @Nullable String name;
 
     @Override

@@ -68,7 +68,8 @@ final class LintCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "text",
-            description = "The output format: text, json, sarif, or gitlab (Code Quality report). Default: ${DEFAULT-VALUE}")
+            description =
+                    "The output format: text, json, sarif, or gitlab (Code Quality report). Default: ${DEFAULT-VALUE}")
     private Format format;
 
     @Option(names = "--namespace", paramLabel = "NAME", description = "The namespace of objects that do not set one.")
@@ -86,8 +87,7 @@ final class LintCommand implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "FILE",
-            description =
-                    "A file of known findings to suppress, one per line. Default: " + BASELINE + ", if it exists")
+            description = "A file of known findings to suppress, one per line. Default: " + BASELINE + ", if it exists")
     private @Nullable Path baseline;
 
     @Option(names = "--write-baseline", description = "Writes the current warnings and errors to the baseline file.")
@@ -106,8 +106,8 @@ final class LintCommand implements Callable<Integer> {
             }
         }
         if (baseline != null && !writeBaseline && !Files.exists(baseline)) {
-            main.err.println(Printable.line(
-                    "cannot read " + FileNames.text(baseline) + ": there is no such file; --write-baseline creates it"));
+            main.err.println(Printable.line("cannot read " + FileNames.text(baseline)
+                    + ": there is no such file; --write-baseline creates it"));
             return CommandLine.ExitCode.USAGE;
         }
         Path known = baseline == null ? Path.of(BASELINE) : baseline;

@@ -79,15 +79,18 @@ final class PlanCommand implements Callable<Integer> {
                     + " some manual steps. Default: ${DEFAULT-VALUE}")
     private By appliedBy = By.kubectl;
 
-    @Option(names = "--prune", description = "Assumes that Argo CD or Flux deletes objects that were removed from the manifests.")
+    @Option(
+            names = "--prune",
+            description = "Assumes that Argo CD or Flux deletes objects that were removed from the manifests.")
     private boolean prune;
 
     @Option(
             names = "--fail-on",
             paramLabel = "EFFECT",
             split = ",",
-            description = "The effects that cause exit code 1: rejected, at-risk, ignored, left-behind, rolls, in-place,"
-                    + " edited, created, no-effect, or none. Default: rejected,at-risk,ignored")
+            description =
+                    "The effects that cause exit code 1: rejected, at-risk, ignored, left-behind, rolls, in-place,"
+                            + " edited, created, no-effect, or none. Default: rejected,at-risk,ignored")
     private @Nullable List<String> failOn;
 
     @Option(
@@ -108,7 +111,8 @@ final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--from-kubernetes-version",
             paramLabel = "VERSION",
-            description = "The Kubernetes version that OLD runs on, if you also upgrade Kubernetes. Default: the same version")
+            description =
+                    "The Kubernetes version that OLD runs on, if you also upgrade Kubernetes. Default: the same version")
     private @Nullable String from;
 
     @Override

@@ -16,14 +16,18 @@ final class TargetOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--output", paramLabel = "FOLDER", required = true, description = "The directory of the generated manifests.")
+    @Option(
+            names = "--output",
+            paramLabel = "FOLDER",
+            required = true,
+            description = "The directory of the generated manifests.")
     private Path output;
 
     @Option(
             names = "--layout",
             paramLabel = "LAYOUT",
-            description = "One file per stack, or one per resource: ${COMPLETION-CANDIDATES}."
-                    + " Default: ${DEFAULT-VALUE}")
+            description =
+                    "One file per stack, or one per resource: ${COMPLETION-CANDIDATES}." + " Default: ${DEFAULT-VALUE}")
     private Layout layout = Layout.STACK;
 
     @Option(names = "--kustomization", description = "Adds a kustomization.yaml to each environment.")
@@ -32,13 +36,15 @@ final class TargetOptions {
     @Option(
             names = "--owner",
             paramLabel = "NAME",
-            description = "The name of the project that owns the directory. Prevents projects from overwriting each other.")
+            description =
+                    "The name of the project that owns the directory. Prevents projects from overwriting each other.")
     private String owner = "";
 
     @Option(
             names = "--keep",
             paramLabel = "PATTERN",
-            description = "A glob pattern for hand-written manifests that belong in the directory, such as base/**. Repeatable.")
+            description =
+                    "A glob pattern for hand-written manifests that belong in the directory, such as base/**. Repeatable.")
     private final List<String> kept = new ArrayList<>();
 
     Project.Target target() {

@@ -53,7 +53,8 @@ final class VersionOptions {
     @Parameters(
             index = "0",
             paramLabel = "OLD",
-            description = "The applied manifests: a directory, a file, or a directory at a Git revision, such as HEAD:deploy.")
+            description =
+                    "The applied manifests: a directory, a file, or a directory at a Git revision, such as HEAD:deploy.")
     private String old = "";
 
     @Parameters(
@@ -176,8 +177,7 @@ final class VersionOptions {
     }
 
     private static String heading(String environment, boolean isFirst) {
-        return (isFirst ? "" : "\n") + "== " + (environment.isEmpty() ? "the unnamed environment" : environment)
-                + "\n";
+        return (isFirst ? "" : "\n") + "== " + (environment.isEmpty() ? "the unnamed environment" : environment) + "\n";
     }
 
     private void requireKnownEnvironments(Collection<String> known) {

@@ -1,14 +1,15 @@
 package dev.statefulstack.custom;
 
-import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.PodRole;
+import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.QuorumRules;
 import dev.statefulstack.stack.ImageVersions;
@@ -26,9 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the subclass
  */
 @CheckReturnValue
+@Internal
 public abstract class SystemStackBase<S extends SystemStackBase<S>> extends StackBase<S> {
     private static final Rule IMAGE = Rule.fatal(
-            "image-not-of-system", "the generated environment variables, paths, commands and user ID depend on the image", "statefulstack");
+            "image-not-of-system",
+            "the generated environment variables, paths, commands and user ID depend on the image",
+            "statefulstack");
 
     private static final Rule VERSION = Rule.error(
             "image-version-unfit",

@@ -92,8 +92,10 @@ final class DeploymentValidator extends ChecksBase {
             add(
                     DRAIN_OVER_GRACE,
                     grace,
-                    "the grace period is " + Counts.of(grace.value(), "second") + ", and the drain takes " + Counts.of(seconds, "second"),
-                    "call .grace(" + (seconds + DeploymentPlanner.IN_FLIGHT_SECONDS) + ") or more, or a shorter .drain(seconds)");
+                    "the grace period is " + Counts.of(grace.value(), "second") + ", and the drain takes "
+                            + Counts.of(seconds, "second"),
+                    "call .grace(" + (seconds + DeploymentPlanner.IN_FLIGHT_SECONDS)
+                            + ") or more, or a shorter .drain(seconds)");
         }
         if (seconds > 0 && version != null && !version.isAtLeast(KubernetesVersion.SLEEP_ACTION)) {
             add(

@@ -1,5 +1,6 @@
 package dev.statefulstack.diagram;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.diagram.Graph.Shape;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Draws Services and workloads, the connections between them, and the traffic that NetworkPolicies allow. The output is a
  * Mermaid flowchart, which code hosts and documentation sites render.
  */
+@Internal
 public final class Diagram {
     /** The delimiters of addresses in lists, URLs, assignments and scripts. */
     private static final String SEPARATORS = " \t\r\n,;=@\"'/\\()[]{}<>|&`";

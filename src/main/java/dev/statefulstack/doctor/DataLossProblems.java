@@ -19,7 +19,8 @@ final class DataLossProblems {
         List<String> survivors = names(copies.survivors());
         List<String> empty = names(copies.empty());
         String note = copies.hasData(survivor) ? copies.note(survivor) : "judging by the age of its PVC";
-        String what = empty.size() + " of " + members.set().replicas() + " members are empty (" + Diagnosis.abbreviate(empty)
+        String what = empty.size() + " of " + members.set().replicas() + " members are empty ("
+                + Diagnosis.abbreviate(empty)
                 + "), and " + Diagnosis.abbreviate(survivors) + (survivors.size() == 1 ? " has" : " have") + " the data"
                 + (note.isEmpty() ? "" : ": " + note);
         String keep = "keep the volume of " + Diagnosis.abbreviate(survivors) + ": no other copy of the data was seen";

@@ -2,8 +2,8 @@ package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Fact;
 import dev.statefulstack.change.Kubectl;
-import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.doctor.Problem.Kind;
+import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
@@ -97,7 +97,8 @@ final class DiskSpaceProblems {
         String said = "its log says: " + ExitMessages.excerpt(line, NO_SPACE);
         String command = Evidence.logCommand(pod, container, running == null);
         List<String> claims = NO_VOLUME.matcher(line).find() ? List.of() : claims(container, line);
-        List<String> tight = claims.stream().filter(claim -> !hasFreeSpace(claim)).toList();
+        List<String> tight =
+                claims.stream().filter(claim -> !hasFreeSpace(claim)).toList();
         if (claims.isEmpty()) {
             outsidePvcs(said, command);
         } else if (!tight.isEmpty()) {
@@ -144,7 +145,9 @@ final class DiskSpaceProblems {
                 + (space == null ? "" : " (" + space.text() + ")") + (proof.isEmpty() ? "" : ": " + proof);
         String why = EXPAND + (more.isEmpty() ? "" : ". " + more);
         reasonByVolume.putIfAbsent(
-                claim, new Problem(Kind.VOLUME_FULL, pod.name(), what, why, Kubectl.call(pod.document(), "get", "pvc", claim)));
+                claim,
+                new Problem(
+                        Kind.VOLUME_FULL, pod.name(), what, why, Kubectl.call(pod.document(), "get", "pvc", claim)));
     }
 
     private void outsidePvcs(String proof, String command) {

@@ -29,7 +29,11 @@ final class DnsProblems {
     private void service() {
         Document found = members.live().find("Service", members.set().namespace(), name);
         if (found == null) {
-            add("the Service " + name + " does not exist", "without it, the pods have no DNS records", "get", "services");
+            add(
+                    "the Service " + name + " does not exist",
+                    "without it, the pods have no DNS records",
+                    "get",
+                    "services");
             return;
         }
         ServiceDocument service = new ServiceDocument(found);

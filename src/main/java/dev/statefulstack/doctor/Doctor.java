@@ -1,11 +1,12 @@
 package dev.statefulstack.doctor;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Diagnostics;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.doctor.Problem.Kind;
+import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Nodes;
@@ -18,6 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnoses unhealthy StatefulSets from the output of {@code kubectl get -o yaml}. */
+@Internal
 public final class Doctor {
     /** The namespace of the cluster DNS pods. */
     public static final String DNS_NAMESPACE = ClusterDns.NAMESPACE;
@@ -118,8 +120,9 @@ public final class Doctor {
         if (answers.isEmpty()) {
             return "";
         }
-        StringBuilder text = new StringBuilder("asked: " + Counts.of(answers.size(), "command") + " in running pods; answers: "
-                + answers.stream().filter(Answer::isGiven).count() + "\n");
+        StringBuilder text =
+                new StringBuilder("asked: " + Counts.of(answers.size(), "command") + " in running pods; answers: "
+                        + answers.stream().filter(Answer::isGiven).count() + "\n");
         List<Problem> missing = new ArrayList<>();
         List<Problem> unmeasured = new ArrayList<>();
         for (Answer answer : answers) {
@@ -175,8 +178,14 @@ public final class Doctor {
         reasons.addAll(PvcProblems.of(members));
         reasons.addAll(ServerProblems.of(members, evidence));
         if (reasons.isEmpty() && !members.isFullyReady()) {
-            reasons.add(
-                    members.problem(Kind.NOT_READY, "unknown: the readable objects and logs show no cause", "", "get", "pods", "-o", "wide"));
+            reasons.add(members.problem(
+                    Kind.NOT_READY,
+                    "unknown: the readable objects and logs show no cause",
+                    "",
+                    "get",
+                    "pods",
+                    "-o",
+                    "wide"));
         }
         return reasons;
     }

@@ -89,7 +89,8 @@ final class LiveObjects {
         }
         return Nodes.find(status, "state", "running") == null
                 || (!pod.hasRecovered(status, now)
-                        && (!pod.isReady() || !eventMessage(pod.document(), "BackOff").isEmpty()));
+                        && (!pod.isReady()
+                                || !eventMessage(pod.document(), "BackOff").isEmpty()));
     }
 
     /** Whether the pod's node became unreachable, and no container has started or been probed since. */

@@ -1,5 +1,6 @@
 package dev.statefulstack.doctor;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
@@ -9,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The end of one container's log, to read with {@code kubectl logs}. */
+@Internal
 public final class Log {
     private static final int MAX_LINES = 500;
     private static final int MAX_BYTES = 2_000_000;

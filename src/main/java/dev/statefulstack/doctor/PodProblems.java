@@ -106,7 +106,9 @@ final class PodProblems {
         if (mounts.contains("Multi-Attach")) {
             String what = "its containers cannot be created: " + mounts;
             Problem holder = volumeHolder(what);
-            return holder == null ? problem(Kind.CAUSE, what, StartFailures.why(mounts), "get", "volumeattachments") : holder;
+            return holder == null
+                    ? problem(Kind.CAUSE, what, StartFailures.why(mounts), "get", "volumeattachments")
+                    : holder;
         }
         if (!mounts.isEmpty()) {
             return describe("its containers cannot be created: " + mounts);

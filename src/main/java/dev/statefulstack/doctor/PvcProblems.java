@@ -45,7 +45,8 @@ final class PvcProblems {
             }
         }
         if (isLess(has, asked)) {
-            reasons.add(pendingExpansion(members, claim, pod, "its PVC " + template + " has " + has + ", not the requested " + asked));
+            reasons.add(pendingExpansion(
+                    members, claim, pod, "its PVC " + template + " has " + has + ", not the requested " + asked));
         } else if (isLess(asked, wanted)) {
             reasons.add(Members.problem(
                     Kind.UNRELATED,

@@ -1,5 +1,6 @@
 package dev.statefulstack.doctor;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Fact;
 import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Kubectl;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A read-only diagnostic command to run in a pod. */
+@Internal
 public final class Question {
     enum Topic {
         NAMES,

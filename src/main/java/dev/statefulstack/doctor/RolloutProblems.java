@@ -56,8 +56,8 @@ final class RolloutProblems {
         if (missing > 0 && !waits && (seesPods || !said.isEmpty())) {
             reasons.add(members.problem(
                     said.isEmpty() ? Kind.NOT_READY : Kind.CAUSE,
-                    missing + " of " + Counts.of(members.set().replicas(), "pod") + (missing == 1 ? " is" : " are") + " missing"
-                            + (said.isEmpty() ? "" : ": " + said),
+                    missing + " of " + Counts.of(members.set().replicas(), "pod") + (missing == 1 ? " is" : " are")
+                            + " missing" + (said.isEmpty() ? "" : ": " + said),
                     StartFailures.why(said),
                     "describe",
                     "statefulset",
@@ -108,7 +108,8 @@ final class RolloutProblems {
                 pod,
                 reason.what(),
                 "the StatefulSet creates the other " + (missing == 1 ? "pod" : missing + " pods")
-                        + " only when this one is ready, but this one may be waiting for " + (missing == 1 ? "it" : "them")
+                        + " only when this one is ready, but this one may be waiting for "
+                        + (missing == 1 ? "it" : "them")
                         + ". Set podManagementPolicy: Parallel in"
                         + " the manifest, delete the StatefulSet without its pods, and apply it again",
                 "delete",

@@ -2,8 +2,8 @@ package dev.statefulstack.doctor;
 
 import dev.statefulstack.change.Fact;
 import dev.statefulstack.change.Kubectl;
-import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.doctor.Problem.Kind;
+import dev.statefulstack.doctor.Question.Answer;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Groups;
 import java.util.ArrayList;

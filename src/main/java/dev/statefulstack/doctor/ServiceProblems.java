@@ -73,7 +73,8 @@ final class ServiceProblems {
                     && live.now() - since > SYNC_DELAY
                     && pod.hasLabels(service.selector())
                     && live.endpoints(service.document(), pod).stream().noneMatch(Endpoint::isReady)) {
-                String what = "it is ready, but is not an endpoint of the Service " + service.name() + ", which selects it";
+                String what =
+                        "it is ready, but is not an endpoint of the Service " + service.name() + ", which selects it";
                 reasons.add(Members.problem(Kind.UNRELATED, pod, what, "it gets no requests", endpointSlices()));
             }
         }
@@ -113,7 +114,8 @@ final class ServiceProblems {
             String none = "no pod has the label " + label.getKey() + "=" + label.getValue();
             if (PRIMARY.matcher(label.getValue()).matches()) {
                 Kind kind = members.ready() == 0 ? Kind.CONSEQUENCE : Kind.NOT_READY;
-                return unreachable(kind, "there is no primary: " + none, "that is normal only during a failover", logs());
+                return unreachable(
+                        kind, "there is no primary: " + none, "that is normal only during a failover", logs());
             }
             if (REPLICA.matcher(label.getValue()).matches()) {
                 return members.set().replicas() == 1

@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the node settings in a stack's options. */
 final class ConfigValidator extends ChecksBase {
     private static final Rule COMPUTED = Rule.fatal(
-            "es-config-computed",
-            "it must match names, ports and counts elsewhere in the manifests",
-            "statefulstack");
+            "es-config-computed", "it must match names, ports and counts elsewhere in the manifests", "statefulstack");
     private static final Rule CONFIG_KEY = Rule.fatal(
             "es-config-key-illegal",
             "the image treats an environment variable as a setting only if its name is in lower case and contains a dot",

@@ -2,9 +2,9 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
@@ -192,7 +192,8 @@ final class DiscoveryCheck implements ManifestCheck {
             if (elsewhere != null) {
                 return elsewhere;
             }
-            // If the seed names the wrong namespace, check the local Service; peer-wrong-namespace reports the namespace.
+            // If the seed names the wrong namespace, check the local Service; peer-wrong-namespace reports the
+            // namespace.
             Document first = document("Service", server.set().namespace(), labels[0]);
             return first != null || labels.length < 2
                     ? first
@@ -312,7 +313,8 @@ final class DiscoveryCheck implements ManifestCheck {
                                     "spec.selector",
                                     "the Service also selects the pods of "
                                             + other.set().name(),
-                                    "add a label to the selector that only the pods of " + server.set().name() + " have");
+                                    "add a label to the selector that only the pods of "
+                                            + server.set().name() + " have");
                         }
                     }
                 } else if (server.isDedicatedMaster() && selects(service, server)) {

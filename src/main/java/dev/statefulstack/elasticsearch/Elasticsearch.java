@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.ServerFacts;
@@ -12,6 +13,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /** The system spec of Elasticsearch 8 and newer with the official image. */
+@Internal
 public final class Elasticsearch {
     /** The checks of generated and third-party manifests; loaded on first use. */
     private static final class Rules {

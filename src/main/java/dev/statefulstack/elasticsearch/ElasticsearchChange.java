@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** How a change of the manifests affects an Elasticsearch or OpenSearch cluster. */
+@Internal
 public final class ElasticsearchChange implements SystemComparison {
     private static final Rule INITIAL = Rule.error(
             "es-initial-masters-changed",
@@ -181,8 +183,8 @@ public final class ElasticsearchChange implements SystemComparison {
                             Effect.AT_RISK,
                             product.rule(INITIAL, true),
                             fresh.spot("spec", "template"),
-                            now.set().document() + " would replace "
-                                    + old.set().document() + ": an empty cluster with the same name",
+                            now.set().document() + " would replace " + old.set().document()
+                                    + ": an empty cluster with the same name",
                             "give the new cluster another name, and copy the data with a snapshot");
                 }
             }
@@ -214,7 +216,8 @@ public final class ElasticsearchChange implements SystemComparison {
                     set.after().document().isGenerated()
                             ? "once the cluster is green, call .bootstrapped() and delete the bootstrap ConfigMap; until"
                                     + " then, call .initialReplicas(" + Math.max(1, old.size()) + ")"
-                            : "remove " + after.initialMastersSetting() + " once the cluster is green, and never set it again");
+                            : "remove " + after.initialMastersSetting()
+                                    + " once the cluster is green, and never set it again");
         }
 
         private static List<String> list(Server server, List<Document> documents) {

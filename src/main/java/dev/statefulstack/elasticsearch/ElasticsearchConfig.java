@@ -34,7 +34,8 @@ final class ElasticsearchConfig {
 
     static {
         String address = "it is derived from the pod's IP address";
-        String port = "every pod has its own IP address, so ports cannot collide; to expose another port, add a custom Service";
+        String port =
+                "every pod has its own IP address, so ports cannot collide; to expose another port, add a custom Service";
         String security = "call .tls(secret) or .insecure()";
         COMPUTED.put("cluster.name", "call .clusterName(name)");
         COMPUTED.put("cluster.initial_master_nodes", "call .initialReplicas(n) or .bootstrapped()");
@@ -57,7 +58,8 @@ final class ElasticsearchConfig {
         COMPUTED_PREFIXES.put("xpack.security.http.ssl.", security);
 
         COMPUTED_VARIABLES.put("ES_JAVA_OPTS", "call .heap(size), .memory(size) or .jvmOptions(options)");
-        COMPUTED_VARIABLES.put("ES_PATH_CONF", "the certificates and the keystore are mounted in the default directory");
+        COMPUTED_VARIABLES.put(
+                "ES_PATH_CONF", "the certificates and the keystore are mounted in the default directory");
         COMPUTED_VARIABLES.put("ELASTIC_PASSWORD", "call .password(secret, key)");
         COMPUTED_VARIABLES.put("POD_IP", address);
     }

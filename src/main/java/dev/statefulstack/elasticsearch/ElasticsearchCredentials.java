@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 final class ElasticsearchCredentials {
     /** Source: Elastic documentation: elasticsearch-setup-passwords, elasticsearch-reset-password. */
     private static final Credential PASSWORD = Credential.initialPassword(
-            "ELASTIC_PASSWORD|ELASTICSEARCH_PASSWORD",
-            "The command prompts for the new password twice. Elasticsearch 7 lacks this command: use the change password API there.",
-            "elasticsearch-reset-password",
-            "--interactive",
-            "--username",
-            "elastic")
-                    .generated(Format.PASSWORD);
+                    "ELASTIC_PASSWORD|ELASTICSEARCH_PASSWORD",
+                    "The command prompts for the new password twice. Elasticsearch 7 lacks this command: use the change password API there.",
+                    "elasticsearch-reset-password",
+                    "--interactive",
+                    "--username",
+                    "elastic")
+            .generated(Format.PASSWORD);
 
     /** Source: opensearch-project/security SecuritySettingsConfigurer.java, AccountApiAction.java. */
     private static final Credential OPENSEARCH_PASSWORD = Credential.initialPassword(

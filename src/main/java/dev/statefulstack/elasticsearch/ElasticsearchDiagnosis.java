@@ -91,7 +91,8 @@ final class ElasticsearchDiagnosis {
                         ElasticsearchDiagnosis::blocks));
     }
 
-    private static HealthCheck ask(Server server, List<String> paths, String answer, Function<String, List<Fact>> facts) {
+    private static HealthCheck ask(
+            Server server, List<String> paths, String answer, Function<String, List<Fact>> facts) {
         List<String> program = curl(server, "-sSk");
         for (String path : paths) {
             program.add((server.isHttps() ? "https" : "http") + "://localhost:9200/" + path);
@@ -116,7 +117,8 @@ final class ElasticsearchDiagnosis {
     /** The status describes the whole cluster, whichever node reports it. */
     private static List<Fact> health(String answer) {
         if (!answer.contains("\"cluster_name\"")) {
-            return List.of(Fact.problem("it has not discovered a master").why("a majority of the master-eligible nodes must run"));
+            return List.of(Fact.problem("it has not discovered a master")
+                    .why("a majority of the master-eligible nodes must run"));
         }
         String status = field(answer, "status");
         return status.equals("green")

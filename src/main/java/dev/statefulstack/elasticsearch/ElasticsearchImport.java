@@ -5,12 +5,14 @@ import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.adopt.Input;
 import dev.statefulstack.adopt.KnownCluster;
 import dev.statefulstack.adopt.Member;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Map;
 
 /** Translates existing Elasticsearch manifests into the stack's options. */
+@Internal
 public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
     public ElasticsearchImport() {
         super(

@@ -121,7 +121,9 @@ final class ElasticsearchPlanner {
                 topology.clientSet().identity().role(),
                 List.of(http(settings))));
         Plan plan = settings.plan(
-                        "elasticsearch", version.toString(), new Plan.Parts(groups, services, safeguards, bootstrapConfig()))
+                        "elasticsearch",
+                        version.toString(),
+                        new Plan.Parts(groups, services, safeguards, bootstrapConfig()))
                 .withCertificates(certificates());
         // New masters would make the data nodes discard their shards, so the data nodes must be empty too.
         return isGated()
@@ -292,7 +294,9 @@ final class ElasticsearchPlanner {
                 "discovery.seed_hosts",
                 settings.dns().service(topology.masterSet().identity().headless())));
         if (set.isMaster()) {
-            env.add(new Env("cluster.initial_master_nodes", new Env.ConfigKey(bootstrapConfigName(), INITIAL_MASTER_NODES, true)));
+            env.add(new Env(
+                    "cluster.initial_master_nodes",
+                    new Env.ConfigKey(bootstrapConfigName(), INITIAL_MASTER_NODES, true)));
         }
     }
 
@@ -302,7 +306,9 @@ final class ElasticsearchPlanner {
         }
         Map<String, String> data = new TreeMap<>();
         // The server compares with node.name and resolves nothing, so full DNS names would never match.
-        data.put(INITIAL_MASTER_NODES, PeerExpression.of("{name}").forAll(topology.initialMasters(settings), List.of(), ","));
+        data.put(
+                INITIAL_MASTER_NODES,
+                PeerExpression.of("{name}").forAll(topology.initialMasters(settings), List.of(), ","));
         return List.of(new ConfigData(bootstrapConfigName(), data).inPlace());
     }
 

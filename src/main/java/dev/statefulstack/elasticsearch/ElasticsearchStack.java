@@ -1,11 +1,11 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientNeeds;
@@ -335,7 +335,9 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
                         ElasticsearchOptions.FOUNDING_REPLICAS,
                         ElasticsearchOptions.HEAP)
                 .set(ElasticsearchOptions.FOUNDED, false)
-                .resetKeys(ElasticsearchOptions.CONFIG, "cluster\\.routing\\.allocation\\.awareness\\..*|gateway\\..*_nodes")
+                .resetKeys(
+                        ElasticsearchOptions.CONFIG,
+                        "cluster\\.routing\\.allocation\\.awareness\\..*|gateway\\..*_nodes")
                 .allow("es-single-node");
     }
 
@@ -346,7 +348,8 @@ public final class ElasticsearchStack extends StackBase<ElasticsearchStack> {
 
     @Override
     protected List<Rule> rules() {
-        return Rule.in(ElasticsearchValidator.class, MemberValidator.class, ConfigValidator.class, MemoryValidator.class);
+        return Rule.in(
+                ElasticsearchValidator.class, MemberValidator.class, ConfigValidator.class, MemoryValidator.class);
     }
 
     @Override

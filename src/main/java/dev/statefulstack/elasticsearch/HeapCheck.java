@@ -1,10 +1,10 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
 import dev.statefulstack.manifest.JvmSizes;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Quantities;
 import java.util.List;

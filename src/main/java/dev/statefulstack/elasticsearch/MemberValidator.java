@@ -55,7 +55,9 @@ final class MemberValidator extends ChecksBase {
             "the server rejects unknown roles, and a cluster needs data nodes",
             "elastic/elasticsearch cluster/node/DiscoveryNodeRole.java; statefulstack");
     private static final Rule WITHOUT_MASTERS = Rule.warning(
-            "es-option-without-masters", "the option applies only to a cluster with dedicated masters", "statefulstack");
+            "es-option-without-masters",
+            "the option applies only to a cluster with dedicated masters",
+            "statefulstack");
     /** More voting nodes cost more than they add in fault tolerance. */
     private static final int MAX_MASTERS = 7;
 
@@ -164,8 +166,8 @@ final class MemberValidator extends ChecksBase {
                     SINGLE_INITIAL_MASTER,
                     setting,
                     "one master bootstraps the cluster alone",
-                    "call .bootstrapped() as soon as the cluster has formed, and delete the ConfigMap " + settings.name()
-                            + "-bootstrap");
+                    "call .bootstrapped() as soon as the cluster has formed, and delete the ConfigMap "
+                            + settings.name() + "-bootstrap");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.ServerFacts;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The system spec of OpenSearch with the official image. Most of its fatal log messages are listed with Elasticsearch. */
+@Internal
 public final class OpenSearch {
     /** Loaded on first use. */
     private static final class Rules {

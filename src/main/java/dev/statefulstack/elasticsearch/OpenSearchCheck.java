@@ -1,8 +1,8 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.plan.Version;
 
 /** Checks OpenSearch's security. Its image installs a demo configuration unless that is disabled. */
@@ -34,7 +34,9 @@ final class OpenSearchCheck implements ManifestCheck {
     public void check(Inventory all) {
         for (Server server : Server.in(all.documents())) {
             // The installer skips a configuration file that already has security settings.
-            if (server.requiresAuthentication() && !server.mayBeSetElsewhere(WITHOUT_DEMO) && !server.mayHaveInFile("plugins")) {
+            if (server.requiresAuthentication()
+                    && !server.mayBeSetElsewhere(WITHOUT_DEMO)
+                    && !server.mayHaveInFile("plugins")) {
                 check(server);
             }
         }
@@ -60,7 +62,10 @@ final class OpenSearchCheck implements ManifestCheck {
                         + server.product().file() + " and set " + WITHOUT_DEMO
                         + " to true; or set DISABLE_SECURITY_PLUGIN to true if only trusted pods can reach the cluster");
         Version version = server.version();
-        if (version != null && version.isAtLeast(REQUIRES_PASSWORD_SINCE) && !server.has(PASSWORD) && !server.mayBeSetElsewhere(PASSWORD)) {
+        if (version != null
+                && version.isAtLeast(REQUIRES_PASSWORD_SINCE)
+                && !server.has(PASSWORD)
+                && !server.mayBeSetElsewhere(PASSWORD)) {
             server.report(MISSING, "env " + PASSWORD, PASSWORD + " is not set", "set it from a Secret");
         }
     }

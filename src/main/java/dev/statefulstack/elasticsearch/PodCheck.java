@@ -1,9 +1,9 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
@@ -23,8 +23,9 @@ final class PodCheck implements ManifestCheck {
                             + " privileged pods can change this sysctl",
                     "elastic/elasticsearch bootstrap/BootstrapChecks.java; elastic/helm-charts issue 689;"
                             + " elastic/cloud-on-k8s issue 2853")
-            .fixInJava("set vm.max_map_count=1048576 on the Kubernetes nodes and call .allow(\"es-max-map-count\", \"nodes are"
-                    + " prepared\"), or call .withoutMemoryMap()");
+            .fixInJava(
+                    "set vm.max_map_count=1048576 on the Kubernetes nodes and call .allow(\"es-max-map-count\", \"nodes are"
+                            + " prepared\"), or call .withoutMemoryMap()");
     private static final Rule INIT_ROOT = Rule.error(
             "es-sysctl-init-not-root",
             "only a privileged container that runs as root can change the Kubernetes node's sysctls; since 8.0, the image"

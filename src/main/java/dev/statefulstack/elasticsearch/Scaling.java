@@ -29,8 +29,10 @@ final class Scaling {
             "es-data-scale-down",
             "shards that have no replica on another node are lost with the removed node",
             "Elastic documentation: cluster-level shard allocation filtering");
-    private static final Rule UP =
-            Rule.info("es-scale-up", "new nodes join, and shards are rebalanced automatically", "Elastic documentation: add nodes");
+    private static final Rule UP = Rule.info(
+            "es-scale-up",
+            "new nodes join, and shards are rebalanced automatically",
+            "Elastic documentation: add nodes");
 
     private Scaling() {}
 
@@ -58,7 +60,8 @@ final class Scaling {
                 : "";
         if (server.isData()) {
             remedy.before(
-                    "Relocate the shards from " + removed + ", and continue when the allocation shows none left there." + password,
+                    "Relocate the shards from " + removed + ", and continue when the allocation shows none left there."
+                            + password,
                     List.of(
                             curl(server, "PUT", "_cluster/settings", allocation("\"" + removed + "\"")),
                             curl(server, "GET", "_cat/allocation?v", "").repeatedWhile(withShards(set.removedPods()))));
@@ -69,7 +72,8 @@ final class Scaling {
         if (server.isMasterEligible()) {
             remedy.before(
                     "Exclude " + removed + " from the voting configuration." + password,
-                    List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "").disrupting()));
+                    List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "")
+                            .disrupting()));
             remedy.after(
                     "Clear the voting exclusions after the pods have terminated.",
                     List.of(curl(server, "DELETE", "_cluster/voting_config_exclusions", "")));
@@ -81,8 +85,8 @@ final class Scaling {
                 Effect.AT_RISK,
                 server.fatalVariantOf(rule),
                 server.isMasterEligible()
-                        ? is + " " + server.product().master() + (is == 1 ? " tolerates" : "s tolerate") + " the loss of "
-                                + (is - 1) / 2
+                        ? is + " " + server.product().master() + (is == 1 ? " tolerates" : "s tolerate")
+                                + " the loss of " + (is - 1) / 2
                         : "",
                 remedy);
     }
@@ -101,9 +105,7 @@ final class Scaling {
 
     /** A row of {@code _cat/allocation} begins with the number of shards. */
     private static String withShards(List<String> pods) {
-        return pods.stream()
-                .map(Pattern::quote)
-                .collect(Collectors.joining("|", "(?m)^ *[1-9][0-9]* .* (", ")( |$)"));
+        return pods.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?m)^ *[1-9][0-9]* .* (", ")( |$)"));
     }
 
     private static boolean needsPassword(Server server) {
@@ -112,8 +114,8 @@ final class Scaling {
 
     private static Action curl(Server server, String method, String path, String body) {
         boolean tls = server.isHttps();
-        List<String> request = new ArrayList<>(
-                List.of("-X", method, (tls ? "https" : "http") + "://localhost:9200/" + path));
+        List<String> request =
+                new ArrayList<>(List.of("-X", method, (tls ? "https" : "http") + "://localhost:9200/" + path));
         if (!body.isEmpty()) {
             request.addAll(List.of("-H", "Content-Type: application/json", "-d", body));
         }
@@ -124,7 +126,8 @@ final class Scaling {
                 new Operation.Exec(server.set().firstPod(), Nodes.text(server.container(), "name"), program, List.of());
         String login = "-u \"" + server.product().admin() + ":$PASSWORD\"";
         return needsPassword(server)
-                ? Actions.of(server.set(), new Operation.ExecInShell(exec, login)).manual()
+                ? Actions.of(server.set(), new Operation.ExecInShell(exec, login))
+                        .manual()
                 : Actions.of(server.set(), exec);
     }
 }

@@ -84,7 +84,9 @@ final class Server extends ServerBase {
             return false;
         }
         return isOpenSearch()
-                ? requiresAuthentication() && !file.equals(UNSEEN) && !Nodes.contains(probe, "_plugins/_security/health")
+                ? requiresAuthentication()
+                        && !file.equals(UNSEEN)
+                        && !Nodes.contains(probe, "_plugins/_security/health")
                 : !is("xpack.security.enabled", "false");
     }
 
@@ -191,7 +193,8 @@ final class Server extends ServerBase {
     /** Whether the probe checks the health of the whole cluster, as opposed to the node's local state. */
     boolean checksClusterHealth(Node probe) {
         return Nodes.contains(probe, "wait_for_status")
-                || (Nodes.contains(probe, "_cluster/health") && !(isOpenSearch() && Nodes.contains(probe, "local=true")));
+                || (Nodes.contains(probe, "_cluster/health")
+                        && !(isOpenSearch() && Nodes.contains(probe, "local=true")));
     }
 
     /** The value of a variable; null if it comes from {@code valueFrom}. */
@@ -255,7 +258,9 @@ final class Server extends ServerBase {
         return is("xpack.security.http.ssl.enabled", "true")
                 || (isSecuredByBitnami()
                         ? isYes(product.bitnami("ENABLE_REST_TLS"))
-                        : isOpenSearch() && requiresAuthentication() && !is("plugins.security.ssl.http.enabled", "false"));
+                        : isOpenSearch()
+                                && requiresAuthentication()
+                                && !is("plugins.security.ssl.http.enabled", "false"));
     }
 
     /** Whether clients must authenticate. Security is enabled by default, except in Bitnami's image. */

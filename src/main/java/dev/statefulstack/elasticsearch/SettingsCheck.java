@@ -2,9 +2,9 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.ServerSettings;
@@ -134,7 +134,10 @@ final class SettingsCheck implements ManifestCheck {
             }
         } else if (name.endsWith("minimum_master_nodes") && version != null && version.isAtLeast(WITHOUT_ZEN)) {
             server.report(
-                    server.fatalVariantOf(ElasticsearchRules.ZEN), place, "OpenSearch has no setting " + name, "remove it");
+                    server.fatalVariantOf(ElasticsearchRules.ZEN),
+                    place,
+                    "OpenSearch has no setting " + name,
+                    "remove it");
         } else if (ElasticsearchConfig.isIndexSetting(name)) {
             server.report(
                     server.fatalVariantOf(ElasticsearchRules.INDEX_SETTING),
@@ -166,7 +169,9 @@ final class SettingsCheck implements ManifestCheck {
                     roles ? ROLES : ElasticsearchRules.EMPTY,
                     "env " + name,
                     name + " is '" + value + "'",
-                    roles ? "write [] for a coordinating-only node" : "remove the variable to keep the server's default");
+                    roles
+                            ? "write [] for a coordinating-only node"
+                            : "remove the variable to keep the server's default");
         } else if (ElasticsearchConfig.locksMemory(key, value) && server.enforcesBootstrapChecks()) {
             server.report(ElasticsearchRules.MEMORY_LOCK, "env " + name, name + " is " + value, "remove it");
         }
@@ -186,8 +191,7 @@ final class SettingsCheck implements ManifestCheck {
             // A start script may replace the value.
             ServerSettings.Remark type = ElasticsearchConfig.type(key, name, value, server.version());
             ServerSettings.report(server, name, type == null ? null : type.as(Severity.WARNING));
-            ServerSettings.report(
-                    server, name, known.secret(key, name, value, "put it in the Elasticsearch keystore"));
+            ServerSettings.report(server, name, known.secret(key, name, value, "put it in the Elasticsearch keystore"));
         }
     }
 }

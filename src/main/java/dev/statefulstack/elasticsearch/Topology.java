@@ -2,9 +2,9 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Member;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Settings;

@@ -1,5 +1,6 @@
 package dev.statefulstack.etcd;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.FatalMessage;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The system description of etcd, for the official image. */
+@Internal
 public final class Etcd {
     /** Source of the upgrade paths: etcd-io/website upgrades/upgrade_3_5, upgrade_3_6 and upgrade_3_7. */
     private static final Releases RELEASES = Releases.of("quay.io/coreos/etcd:v%s", "etcd", "3.6")
@@ -162,11 +164,20 @@ public final class Etcd {
                         .before(SNAPSHOT, List.of())
                         .before(
                                 "Enable the downgrade. etcd supports one minor version at a time, from 3.6 on.",
-                                List.of(Actions.of(set.before(), etcdctl(set, now, "downgrade", "enable", series(version)))
+                                List.of(Actions.of(
+                                                set.before(), etcdctl(set, now, "downgrade", "enable", series(version)))
                                         .doneIf("downgrade job in progress")))
                         .before(
                                 "Wait until STORAGE VERSION shows the older version for all members.",
-                                List.of(Actions.of(set.before(), etcdctl(set, now, "endpoint", "status", "--cluster", "--write-out=table"))
+                                List.of(Actions.of(
+                                                set.before(),
+                                                etcdctl(
+                                                        set,
+                                                        now,
+                                                        "endpoint",
+                                                        "status",
+                                                        "--cluster",
+                                                        "--write-out=table"))
                                         .repeatedWhile(otherStorageVersion(version))));
     }
 

@@ -3,8 +3,10 @@ package dev.statefulstack.etcd;
 import dev.statefulstack.adopt.Calls;
 import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.adopt.Member;
+import dev.statefulstack.annotation.Internal;
 
 /** Translates existing etcd manifests into stack options, for {@code import}. */
+@Internal
 public final class EtcdImport extends ImportBase<EtcdStack> {
     public EtcdImport() {
         super(

@@ -28,7 +28,9 @@ final class EtcdRecovery {
                     && image != null
                     && !image.isBitnami()
                     && Etcd.setting(server, STATE).equals("new")) {
-                return (set.document().isGenerated() ? "add .bootstrapped() to the stack" : "set " + STATE + "=existing")
+                return (set.document().isGenerated()
+                                ? "add .bootstrapped() to the stack"
+                                : "set " + STATE + "=existing")
                         + ". Until then, members that lose their disks can bootstrap a second, empty cluster";
             }
         }

@@ -172,7 +172,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> {
                 .arg("--initial-advertise-peer-urls=", Peers.self("http://{host}:{port:etcd-server}"))
                 .arg("--advertise-client-urls=", Peers.self("http://{host}:{port:etcd-client}"))
                 .arg("--initial-cluster=", Peers.all("{name}=http://{host}:{port:etcd-server}"))
-                .arg("--initial-cluster-state=" + (Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED)) ? "existing" : "new"))
+                .arg("--initial-cluster-state="
+                        + (Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED)) ? "existing" : "new"))
                 .arg("--initial-cluster-token=" + settings.target().namespace() + "-" + settings.name())
                 .arg("--listen-metrics-urls=", Peers.self("http://0.0.0.0:{port:etcd-metrics}"))
                 .arg("--quota-backend-bytes=" + quota(settings))

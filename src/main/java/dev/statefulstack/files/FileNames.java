@@ -1,5 +1,6 @@
 package dev.statefulstack.files;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.Objects;
  * <p>{@code Path.toString} and {@code Path.of} use the locale's charset. In a container or a cron job, that is ASCII: the
  * string gets replacement characters, and cannot be converted back to the path. URIs preserve the bytes of the name.
  */
+@Internal
 public final class FileNames {
     /** The replacement character for a byte that cannot be decoded. */
     private static final char REPLACEMENT = '\uFFFD';

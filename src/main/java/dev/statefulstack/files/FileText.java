@@ -1,5 +1,6 @@
 package dev.statefulstack.files;
 
+import dev.statefulstack.annotation.Internal;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param fault the decoding error; empty if there is none
  * @param fix how to fix that error
  */
+@Internal
 public record FileText(String text, int validLength, String fault, String fix) {
     private static final int GZIP = 0x1F8B;
     private static final int ZIP = 0x504B;

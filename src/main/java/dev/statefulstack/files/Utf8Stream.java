@@ -1,5 +1,6 @@
 package dev.statefulstack.files;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
@@ -7,6 +8,7 @@ import java.nio.charset.StandardCharsets;
  * A UTF-8 stream for all console output. The JVM's own streams use the locale's charset, and print a question mark
  * for each character that it lacks.
  */
+@Internal
 public final class Utf8Stream extends PrintStream {
     private final boolean isStandardStream;
 

@@ -78,7 +78,8 @@ final class AdminCommands {
         }
         StringJoiner config = new StringJoiner(" ").add("security.protocol=" + protocol);
         lines.forEach(line -> config.add(Kubectl.word(line)));
-        return List.of("bash", "-c", String.join(" ", words).replace(CLIENT_PROPERTIES, "<(printf '%s\\n' " + config + ")"));
+        return List.of(
+                "bash", "-c", String.join(" ", words).replace(CLIENT_PROPERTIES, "<(printf '%s\\n' " + config + ")"));
     }
 
     private static boolean holdsPassword(String line) {
@@ -164,7 +165,8 @@ final class AdminCommands {
         add.accept(
                 "Generate a partition reassignment to brokers " + ids + ", and review it." + manualLoginHint(),
                 loggedIn(List.of(topics, plan)));
-        add.accept("Execute the reassignment.", List.of(move("--execute").repeatedWhile("existing partition assignment")));
+        add.accept(
+                "Execute the reassignment.", List.of(move("--execute").repeatedWhile("existing partition assignment")));
         add.accept(
                 "Repeat this until all reassignments are completed. It also removes replication throttles.",
                 List.of(move("--verify").repeatedWhile("still in progress").failedIf(" rather than ")));

@@ -62,7 +62,8 @@ final class BrokerChange {
                 ? ScaleContract.impossible(
                         TOO_FEW,
                         Counts.of(brokers, "broker") + ", and the replication factor is " + replicas,
-                        "keep " + Counts.of(replicas, "broker") + ", or first lower the replication factor of every topic")
+                        "keep " + Counts.of(replicas, "broker")
+                                + ", or first lower the replication factor of every topic")
                 : new ScaleContract(
                         Effect.AT_RISK,
                         FEWER,

@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Version;
@@ -76,7 +76,10 @@ final class DiskCheck implements ManifestCheck {
             } else if (mount.get("subPath") == null
                     && mount.get("subPathExpr") == null
                     && withSlash(directory).equals(withSlash(Nodes.text(mount, "mountPath")))) {
-                add(server, IS_MOUNT, directory + " is the mount point of the volume '" + Nodes.text(mount, "name") + "'");
+                add(
+                        server,
+                        IS_MOUNT,
+                        directory + " is the mount point of the volume '" + Nodes.text(mount, "name") + "'");
             }
         }
     }

@@ -2,8 +2,8 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServiceDocument;
 import dev.statefulstack.manifest.Workload;
@@ -23,7 +23,8 @@ final class ExternalAccessCheck implements ManifestCheck {
                     "Apache Kafka documentation: advertised.listeners; bitnami/charts issues 3962, 25580;"
                             + " banzaicloud/koperator"
                             + " issue 634")
-            .fixInJava("use .external(...), .externalPort(n) and .replicas(n), which compute the Services and advertised ports");
+            .fixInJava(
+                    "use .external(...), .externalPort(n) and .replicas(n), which compute the Services and advertised ports");
 
     private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
@@ -85,7 +86,8 @@ final class ExternalAccessCheck implements ManifestCheck {
                                     ? "add a Service of type LoadBalancer or NodePort that selects " + POD_NAME
                                             + ": " + pod + ", and exposes " + port + " for the listener "
                                             + listener.name()
-                                    : "advertise the port that the Service exposes, or change the Service's port to " + port);
+                                    : "advertise the port that the Service exposes, or change the Service's port to "
+                                            + port);
                 }
             }
         }

@@ -52,7 +52,8 @@ final class ExternalAddresses {
         Member self = new Member(NODE_ID_REFERENCE, "$(" + Env.POD_NAME + ")", "");
         Integer first = access.firstPort();
         // Kubernetes cannot add numbers, so the port is a prefix followed by the node id.
-        String ownPort = first == null ? Integer.toString(port) : prefix(first, brokers.firstOrdinal()) + NODE_ID_REFERENCE;
+        String ownPort =
+                first == null ? Integer.toString(port) : prefix(first, brokers.firstOrdinal()) + NODE_ID_REFERENCE;
         return LISTENER + "://" + host(access, self) + ":" + ownPort;
     }
 

@@ -25,7 +25,10 @@ final class ExternalNames {
                 names.add("*" + host.substring(dot));
                 continue;
             }
-            names.add(fill(host, ExternalAddresses.BOOTSTRAP, ExternalAddresses.bootstrapMember(stack).name()));
+            names.add(fill(
+                    host,
+                    ExternalAddresses.BOOTSTRAP,
+                    ExternalAddresses.bootstrapMember(stack).name()));
             for (int i = 0; i < server.replicas(); i++) {
                 int ordinal = server.set().firstOrdinal() + i;
                 names.add(fill(host, Integer.toString(ordinal), server.set().name() + "-" + ordinal));

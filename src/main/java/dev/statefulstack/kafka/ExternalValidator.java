@@ -51,7 +51,9 @@ final class ExternalValidator extends ChecksBase {
             "Apache Kafka documentation: Security");
 
     static final Rule MISSING = Rule.fatal(
-            "kafka-external-missing", "clients outside the Kubernetes cluster have no address to connect to", "statefulstack");
+            "kafka-external-missing",
+            "clients outside the Kubernetes cluster have no address to connect to",
+            "statefulstack");
 
     private static final int LOWEST_NODE_PORT = 30000;
     private static final int HIGHEST_NODE_PORT = 32767;
@@ -62,7 +64,8 @@ final class ExternalValidator extends ChecksBase {
     private final int firstId;
     private final int count;
 
-    private ExternalValidator(Settings settings, Report report, Setting<ExternalAccess> setting, ExternalAccess access) {
+    private ExternalValidator(
+            Settings settings, Report report, Setting<ExternalAccess> setting, ExternalAccess access) {
         super(settings, report);
         this.setting = setting;
         this.access = access;
@@ -115,11 +118,14 @@ final class ExternalValidator extends ChecksBase {
     }
 
     private void name() {
-        int tooMany = ExternalAddresses.service(settings.name(), ExternalAddresses.BOOTSTRAP).length() - Names.LABEL;
+        int tooMany = ExternalAddresses.service(settings.name(), ExternalAddresses.BOOTSTRAP)
+                        .length()
+                - Names.LABEL;
         if (tooMany > 0) {
             add(
                     NameRules.ILLEGAL,
-                    "'" + ExternalAddresses.service(settings.name(), ExternalAddresses.BOOTSTRAP) + "' is too long for a Service",
+                    "'" + ExternalAddresses.service(settings.name(), ExternalAddresses.BOOTSTRAP)
+                            + "' is too long for a Service",
                     "use a name of at most " + (settings.name().length() - tooMany) + " characters for the stack");
         }
     }

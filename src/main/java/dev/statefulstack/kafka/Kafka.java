@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
@@ -13,6 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The system description of Apache Kafka, for the Apache and Confluent images. */
+@Internal
 public final class Kafka {
     /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
     private static final class Rules {

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.change.Documents;
@@ -26,6 +27,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 
 /** Kafka's rules for {@code plan}: how a change of the manifests affects a running cluster. */
+@Internal
 public final class KafkaChange implements SystemComparison {
     private static final Rule VOTERS = Rule.error(
             "kafka-voters-changed",

@@ -50,7 +50,7 @@ final class KafkaCredentials {
         scramUsers(container)
                 .forEach((user, variable) -> all.add(Credential.of("SCRAM password of the user " + user, Read.JOB)
                         .variables(Pattern.quote(variable))
-                    .generated(Format.PASSWORD)
+                        .generated(Format.PASSWORD)
                         .ofClients()));
         if (Kafka.isKnownImage(container)) {
             all.add(CLUSTER_ID);
@@ -92,7 +92,10 @@ final class KafkaCredentials {
             } else if (name.matches("KAFKA_(INTER_BROKER|CONTROLLER)_PASSWORD(_FILE)?")) {
                 // Bitnami's image writes the JAAS configuration from these.
                 String bare = name.replace("_FILE", "");
-                all.add(shared(Credential.of(bare, Read.START).variables(bare).generated(Format.PASSWORD).shared()));
+                all.add(shared(Credential.of(bare, Read.START)
+                        .variables(bare)
+                        .generated(Format.PASSWORD)
+                        .shared()));
             } else if (file.find()) {
                 Credential jaas = Credential.of("JAAS file", Read.START).files(file.group(1));
                 all.add(membersUseSasl() ? shared(jaas.shared(KafkaCredentials::keepsLogin)) : jaas);
@@ -112,7 +115,10 @@ final class KafkaCredentials {
             boolean isReference = password.find() && password.group(1).startsWith("$");
             all.add(shared(
                     isReference
-                            ? locate(password.group(1)).apply(own).generated(Format.PASSWORD).shared()
+                            ? locate(password.group(1))
+                                    .apply(own)
+                                    .generated(Format.PASSWORD)
+                                    .shared()
                             : own.variables(variable).shared(KafkaCredentials::keepsLogin)));
         }
         Matcher users = USER.matcher(text);
@@ -120,7 +126,7 @@ final class KafkaCredentials {
             if (!users.group(1).equals(login)) {
                 all.add(locate(users.group(2))
                         .apply(Credential.of("PLAIN password of the user " + users.group(1), Read.START))
-                    .generated(Format.PASSWORD)
+                        .generated(Format.PASSWORD)
                         .ofClients());
             }
         }

@@ -69,9 +69,7 @@ final class KafkaEnvironment {
         }
         set(
                 ConfigKey.LOG_DIRS,
-                settings.release() == null
-                        ? ImageFamily.LOG_DIRS
-                        : ImageFamily.DATA + "/" + BitnamiChart.DATA_FOLDER);
+                settings.release() == null ? ImageFamily.LOG_DIRS : ImageFamily.DATA + "/" + BitnamiChart.DATA_FOLDER);
         replication(Math.min(3, brokers), brokers >= 3 ? 2 : 1);
         add(Env.of("KAFKA_HEAP_OPTS", heapOptions()));
         if (image.contract().performanceOptions() != null) {
@@ -95,9 +93,11 @@ final class KafkaEnvironment {
             String port = ":{port:" + listener.port().name() + "}";
             // An empty host binds to all interfaces; Kafka 3.9.0 rejects 0.0.0.0 for the controller.
             own.add(listener.name() + "://" + port);
-            // The controller listener is never advertised: up to 3.8 that is an error, and later the voter list suffices.
+            // The controller listener is never advertised: up to 3.8 that is an error, and later the voter list
+            // suffices.
             if (listener.isExternal()) {
-                advertised.add(Objects.requireNonNull(ExternalAddresses.of(settings)).advertised(nodes.identity()));
+                advertised.add(
+                        Objects.requireNonNull(ExternalAddresses.of(settings)).advertised(nodes.identity()));
             } else if (!listener.isController()) {
                 advertised.add(self(listener.name() + "://{host}" + port));
             }

@@ -5,6 +5,7 @@ import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.adopt.Input;
 import dev.statefulstack.adopt.KnownCluster;
 import dev.statefulstack.adopt.Member;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Translates existing Kafka manifests into stack options, for {@code import}. */
+@Internal
 public final class KafkaImport extends ImportBase<KafkaStack> {
     /** Keys that the security options and {@code takesOver} compute, in addition to {@link Kafka#isComputed}. */
     private static final String COMPUTED =
@@ -97,9 +99,9 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
         // Kafka's default is 1, while the stack derives the value from the number of brokers.
         String now = usual.env("KAFKA_MIN_INSYNC_REPLICAS");
         if (lines.getOrDefault(MIN_IN_SYNC, "1").equals("1") && !now.equals("1")) {
-            calls.note(
-                    MIN_IN_SYNC + "=1, because the stack uses " + now + ": before you migrate, set it on each topic that"
-                            + " has one or two replicas. Otherwise these topics reject writes while a broker restarts");
+            calls.note(MIN_IN_SYNC + "=1, because the stack uses " + now
+                    + ": before you migrate, set it on each topic that"
+                    + " has one or two replicas. Otherwise these topics reject writes while a broker restarts");
         }
         return lines;
     }
@@ -116,7 +118,8 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
         if (ofChart && internal && controller) {
             calls.add("withoutMemberPasswords");
         } else if (ofChart && (internal || controller)) {
-            calls.note("SASL on only one of INTERNAL and CONTROLLER: first use the chart to give both the same protocol");
+            calls.note(
+                    "SASL on only one of INTERNAL and CONTROLLER: first use the chart to give both the same protocol");
         }
         if (protocols.contains("EXTERNAL:")) {
             calls.note("external access: call .external(ExternalAccess.loadBalancers(hosts)), or nodePorts");

@@ -10,10 +10,10 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
@@ -227,8 +227,7 @@ final class KafkaPlanner {
         Identity identity = settings.release() == null
                 ? Identity.only(settings.name(), settings.replicas(), settings.firstOrdinal())
                 : BitnamiChart.identity(settings.name(), true, settings.replicas());
-        return nodes(
-                NodeGroup.Kind.COMBINED, identity, settings.resources(), settings.claim("data", ImageFamily.DATA));
+        return nodes(NodeGroup.Kind.COMBINED, identity, settings.resources(), settings.claim("data", ImageFamily.DATA));
     }
 
     private NodeGroup controllers(int count) {

@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.ManifestCheck;
@@ -245,7 +245,11 @@ public final class KafkaStack extends StackBase<KafkaStack> {
      * @param name at least two upper-case letters or digits; the port gets the same name in lower case
      */
     public KafkaStack listener(String name, int port) {
-        return put(KafkaOptions.LISTENER, name == null ? null : new KafkaOptions.ExtraListener(name, port, null), name, port);
+        return put(
+                KafkaOptions.LISTENER,
+                name == null ? null : new KafkaOptions.ExtraListener(name, port, null),
+                name,
+                port);
     }
 
     /**

@@ -231,7 +231,8 @@ final class KafkaValidator extends ChecksBase {
 
     private String unrecognised(String text) {
         return isBitnami()
-                ? "'" + text + "' is a Bitnami image: it reads KAFKA_CFG_ variables, runs as user 1001 and stores data in"
+                ? "'" + text
+                        + "' is a Bitnami image: it reads KAFKA_CFG_ variables, runs as user 1001 and stores data in"
                         + " /bitnami/kafka, and its free tags no longer get updates"
                 : "'" + text
                         + "' is not recognised: its path ends in neither /kafka (Apache) nor /cp-kafka (Confluent), or it has"
@@ -290,7 +291,8 @@ final class KafkaValidator extends ChecksBase {
             add(
                     FEW_BROKERS,
                     replicas,
-                    Counts.of(replicas.value(), "broker holds", "brokers hold") + " fewer than three replicas of each partition",
+                    Counts.of(replicas.value(), "broker holds", "brokers hold")
+                            + " fewer than three replicas of each partition",
                     "use .replicas(3) or more");
         }
         Setting<KafkaOptions.Size> setting = settings.options().setting(KafkaOptions.CONTROLLER_SIZE);

@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import java.util.List;
 import java.util.StringTokenizer;

@@ -32,7 +32,8 @@ record Listener(String name, Port port, Security security) {
     static final String CONFIG = "listener.name.";
 
     /** The names of built-in listeners and of other ports. */
-    static final List<String> RESERVED = List.of(CLIENT, INTERNAL, CONTROLLER, ExternalAddresses.LISTENER, "KAFKA", "METRICS");
+    static final List<String> RESERVED =
+            List.of(CLIENT, INTERNAL, CONTROLLER, ExternalAddresses.LISTENER, "KAFKA", "METRICS");
 
     /** Outside every image's own directories: /etc/kafka is an emptyDir for Confluent's image. */
     private static final String TLS = "/etc/statefulstack/tls/";
@@ -80,7 +81,10 @@ record Listener(String name, Port port, Security security) {
                 new Security(options.find(KafkaOptions.INTERNAL_TLS), true, Passwords.ofBrokers(settings))));
         if (options.find(KafkaOptions.EXTERNAL) != null) {
             // External clients need at least the same security as internal ones.
-            all.add(new Listener(ExternalAddresses.LISTENER, ExternalAddresses.port(options.get(KafkaOptions.EXTERNAL_PORT)), ofClients));
+            all.add(new Listener(
+                    ExternalAddresses.LISTENER,
+                    ExternalAddresses.port(options.get(KafkaOptions.EXTERNAL_PORT)),
+                    ofClients));
         }
         all.add(new Listener(
                 CONTROLLER,
@@ -119,8 +123,7 @@ record Listener(String name, Port port, Security security) {
         return switch (name) {
             case CLIENT, ExternalAddresses.LISTENER ->
                 "call .clientTls(secret) for TLS, or .scram(secret, users...) for SASL authentication";
-            case INTERNAL ->
-                "call .internalTls(secret) for mTLS between brokers, or .memberPasswords(secret) for SASL";
+            case INTERNAL -> "call .internalTls(secret) for mTLS between brokers, or .memberPasswords(secret) for SASL";
             case CONTROLLER ->
                 "remove it: the controller listener is never encrypted; .memberPasswords(secret) adds SASL authentication";
             default -> "call .listener(\"" + name + "\", " + port.number() + ", secret) to encrypt";

@@ -27,8 +27,8 @@ final class MetricsValidator extends ChecksBase {
             "tested with jmx_exporter 1.0.1 and Kafka 4.4.0");
     private static final Rule RULES_OWN = Rule.warning(
             "kafka-monitoring-own-rules", "an alert never fires if custom rules rename its metric", "statefulstack");
-    private static final Rule RULES_TEXT =
-            Rule.fatal("kafka-metrics-rules-illegal", "YAML cannot represent this character", "YAML 1.2, 5.1 Character Set");
+    private static final Rule RULES_TEXT = Rule.fatal(
+            "kafka-metrics-rules-illegal", "YAML cannot represent this character", "YAML 1.2, 5.1 Character Set");
     private static final Rule LABEL = Rule.fatal(
             "kafka-metrics-label-illegal",
             "the API server rejects invalid labels",
@@ -86,7 +86,10 @@ final class MetricsValidator extends ChecksBase {
 
     private void rules(String text) {
         if (text.isBlank()) {
-            add(RULES_EMPTY, "the rules are empty", "remove .rules(...) to use the default rules, which fit most dashboards");
+            add(
+                    RULES_EMPTY,
+                    "the rules are empty",
+                    "remove .rules(...) to use the default rules, which fit most dashboards");
         } else if (!Names.isUnicode(text) || text.indexOf('\0') >= 0) {
             add(RULES_TEXT, "the rules contain half of a surrogate pair or a NUL", "remove the broken character");
         } else if (SizeRules.bytes(text) > SizeRules.MAX_BYTES) {
@@ -99,10 +102,7 @@ final class MetricsValidator extends ChecksBase {
         if (image == null) {
             add(AGENT, "'" + text + "' is not a valid image name", "write registry/path/name:tag");
         } else if (image.digest() == null && (image.tag() == null || image.tag().equals("latest"))) {
-            add(
-                    UNPINNED,
-                    "'" + text + "' is not pinned to a version",
-                    "use a version tag or a digest");
+            add(UNPINNED, "'" + text + "' is not pinned to a version", "use a version tag or a digest");
         }
     }
 
@@ -121,6 +121,9 @@ final class MetricsValidator extends ChecksBase {
 
     /** Whether the path is a jar path without characters that are special to a shell or the JVM. */
     private static boolean isJar(String path) {
-        return Names.containsOnly(path, "/-_+.") && path.startsWith("/") && path.endsWith(".jar") && !path.contains("..");
+        return Names.containsOnly(path, "/-_+.")
+                && path.startsWith("/")
+                && path.endsWith(".jar")
+                && !path.contains("..");
     }
 }

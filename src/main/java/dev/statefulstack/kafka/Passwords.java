@@ -46,7 +46,9 @@ final class Passwords {
         KafkaOptions.Scram scram = settings.options().find(KafkaOptions.SCRAM);
         if (scram != null) {
             for (String user : scram.users()) {
-                users.put(user, new ClientNeeds.User(Sasl.SCRAM_MECHANISMS.get(0), new Env.SecretKey(scram.secret(), user)));
+                users.put(
+                        user,
+                        new ClientNeeds.User(Sasl.SCRAM_MECHANISMS.get(0), new Env.SecretKey(scram.secret(), user)));
             }
         }
         return users;

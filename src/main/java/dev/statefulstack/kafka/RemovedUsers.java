@@ -68,14 +68,16 @@ final class RemovedUsers {
         List<Action> commands = new ArrayList<>();
         for (String user : users) {
             commands.add(tools.call(
-                    "kafka-configs",
-                    "--alter",
-                    "--entity-type",
-                    "users",
-                    "--entity-name",
-                    user,
-                    "--delete-config",
-                    Sasl.SCRAM_MECHANISMS.get(0)).doneIf("does not exist").deletingData());
+                            "kafka-configs",
+                            "--alter",
+                            "--entity-type",
+                            "users",
+                            "--entity-name",
+                            user,
+                            "--delete-config",
+                            Sasl.SCRAM_MECHANISMS.get(0))
+                    .doneIf("does not exist")
+                    .deletingData());
         }
         verdicts.add(
                 Effect.IGNORED,

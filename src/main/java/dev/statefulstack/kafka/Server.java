@@ -86,7 +86,8 @@ final class Server extends ServerBase {
         if (listeners == null) {
             listeners = ListenerAddress.in(items(ConfigKey.LISTENERS));
             if (listeners.isEmpty() && isBroker() && ImageFamily.CONFLUENT.equals(contract())) {
-                // confluentinc/kafka-images kafka/include/etc/confluent/docker/configure derives them from the advertised ones.
+                // confluentinc/kafka-images kafka/include/etc/confluent/docker/configure derives them from the
+                // advertised ones.
                 listeners = advertised();
             }
         }

@@ -2,8 +2,8 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.ServerSettings;
@@ -52,7 +52,9 @@ final class VariablesCheck implements ManifestCheck {
                         "remove it, and set the levels of individual loggers: KAFKA_LOG4J_LOGGERS=kafka=DEBUG");
             }
             for (String port : List.of("KAFKA_JMX_PORT", "JMX_PORT")) {
-                if (server.variable(port) != null && server.env(OPTIONS).isEmpty() && !server.mayBeSetElsewhere(OPTIONS)) {
+                if (server.variable(port) != null
+                        && server.env(OPTIONS).isEmpty()
+                        && !server.mayBeSetElsewhere(OPTIONS)) {
                     server.reportEnv(
                             OPEN,
                             port,

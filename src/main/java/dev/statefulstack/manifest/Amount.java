@@ -1,10 +1,12 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.tree.Node;
 import org.jspecify.annotations.Nullable;
 
 /** A number of pods, or a percentage of them. */
+@Internal
 public record Amount(int value, boolean percent) {
     /** Parses the value, or returns null if it is neither an integer nor a percentage. */
     public static @Nullable Amount of(@Nullable Node node) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> a manifest
  */
+@Internal
 public final class Clusters<T> {
     /** Names of sibling folders that apply to all clusters, unless one of their objects is also defined elsewhere. */
     private static final List<String> FOR_ALL = List.of("all", "base", "common", "global", "shared");

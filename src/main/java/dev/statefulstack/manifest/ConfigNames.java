@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** ConfigMaps that are named by their content: {@code shop-config-0123456789} has the base name {@code shop-config}. */
+@Internal
 public final class ConfigNames {
     private static final int DIGITS = 10;
     private static final List<String> REFERENCES = PodReferences.fields("ConfigMap");

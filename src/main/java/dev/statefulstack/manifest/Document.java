@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One manifest, with its identity and the means to report findings about it. */
+@Internal
 public final class Document {
     /** The prefix of the annotation that silences a rule for the object. The rule id follows; the value is the reason. */
     public static final String ALLOW = "statefulstack.dev/allow.";

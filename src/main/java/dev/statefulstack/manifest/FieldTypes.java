@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that every field exists in the API schema and has the right type. */
+@Internal
 public final class FieldTypes {
     static final Rule UNKNOWN = Rule.warning(
             "unknown-field",
@@ -133,7 +135,8 @@ public final class FieldTypes {
                 meant.put(misfit.value(), misfit.meant());
             }
         }
-        return new Document((MapNode) withIntendedTypes(document.root(), meant), document.origin(), document.namespace());
+        return new Document(
+                (MapNode) withIntendedTypes(document.root(), meant), document.origin(), document.namespace());
     }
 
     private static Node withIntendedTypes(Node node, Map<Node, Node> meant) {
@@ -162,8 +165,9 @@ public final class FieldTypes {
             if (field == null) {
                 String near = Nearest.to(name, new TreeSet<>(fields.keySet()));
                 String invisible = Lookalike.in(name);
-                String fix =
-                        near.isEmpty() ? "remove it, or move it to the right parent field" : "did you mean " + near + "?";
+                String fix = near.isEmpty()
+                        ? "remove it, or move it to the right parent field"
+                        : "did you mean " + near + "?";
                 add(
                         UNKNOWN,
                         entry.key(),

@@ -1,10 +1,12 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Adds to a multimap like {@code computeIfAbsent}, but without a lambda, whose linking slows down a cold start. */
+@Internal
 public final class Groups {
     private Groups() {}
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** All manifests of one run, indexed once for all checks. Each index is built on first use. */
+@Internal
 public final class Inventory {
     private final List<Document> documents = new ArrayList<>();
 

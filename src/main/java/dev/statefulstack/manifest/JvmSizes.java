@@ -1,10 +1,12 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Sizes in the options of a JVM. */
+@Internal
 public final class JvmSizes {
     /** Regular expressions are slow to load, and few servers need this one. */
     private static final class Holder {

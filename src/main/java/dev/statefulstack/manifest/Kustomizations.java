@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The {@code kustomization.yaml} files of a folder tree: which manifests each applies, and which files are only
  * patches. Source: kustomize's api/types/kustomization.go.
  */
+@Internal
 public final class Kustomizations {
     private static final List<String> NAMES = List.of("kustomization.yaml", "kustomization.yml");
     private static final List<String> LISTS = List.of("resources", "bases", "components");

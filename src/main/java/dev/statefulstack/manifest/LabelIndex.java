@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds the objects that a selector matches, without reading those that it does not. */
+@Internal
 public final class LabelIndex<T> {
     private record Labelled<T>(T object, Map<String, String> labels) {}
 

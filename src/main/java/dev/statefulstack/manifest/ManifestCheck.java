@@ -1,9 +1,11 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import java.util.List;
 
 /** Checks manifests for one class of mistakes. A system's checks apply only to its own servers. */
+@Internal
 public interface ManifestCheck {
     /** Returns the rules that it reports. Default: the constants of its class. */
     default List<Rule> rules() {

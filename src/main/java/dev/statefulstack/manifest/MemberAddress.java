@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.tree.Node;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param ports the colon-separated parts after the host
  * @param address whether it is certainly an address: it has a port, or is part of a URL
  */
+@Internal
 public record MemberAddress(
         Use use, int index, Workload owner, List<String> labels, String domain, List<String> ports, boolean address) {
     /**

@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.MemberAddress.Use;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds in-cluster addresses in variables, commands, probes, hooks and ConfigMaps. */
+@Internal
 public final class MemberAddresses {
     /** The delimiters of addresses in lists, URLs, assignments and scripts. */
     private static final String SEPARATORS = " \t\r\n,;=@\"'/\\()[]{}<>|&`";

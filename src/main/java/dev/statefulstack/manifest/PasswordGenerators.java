@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The random passwords that the External Secrets Operator generates. Source: its docs/api/generator/password.md. */
+@Internal
 public final class PasswordGenerators {
     private static final String KIND = "Password";
 

@@ -1,9 +1,11 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Searches the configuration of pods: their template, and the ConfigMaps that they read. */
+@Internal
 public final class PodConfiguration {
     private PodConfiguration() {}
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds workloads by their pod labels, without comparing each selector with each workload. */
+@Internal
 public final class PodIndex {
     /** Labels that controllers add to pods. Selectors may use them, as per-pod Services do. */
     private static final List<String> OF_CONTROLLERS = List.of(

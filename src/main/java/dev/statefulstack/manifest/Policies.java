@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -11,6 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates NetworkPolicies for a workload's pods. A rule that cannot be evaluated with certainty counts as allowing. */
+@Internal
 public final class Policies {
     private static final String DNS = "53";
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The annotations that keep Argo CD and Flux from deleting an object that has left the manifests. Source: Argo CD
  * documentation, sync options and compare options; fluxcd/pkg ssa/manager_delete.go, which reads them from the live object.
  */
+@Internal
 public final class Pruning {
     private static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
     private static final String NO_PRUNE = "Prune=false";

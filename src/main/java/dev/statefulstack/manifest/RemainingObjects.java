@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The objects of a Helm release that remain after a stack adopts its StatefulSets, such as a backup CronJob and its
  * dependencies.
  */
+@Internal
 public final class RemainingObjects {
     /** Kinds that the stack replaces. The release's objects of these kinds, including its Jobs, served the old pods. */
     private static final List<String> REPLACED = List.of(

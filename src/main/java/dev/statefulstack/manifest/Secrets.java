@@ -1,6 +1,9 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
+
 /** Recognizes the objects that provide a Secret. */
+@Internal
 public final class Secrets {
     private Secrets() {}
 
@@ -22,7 +25,8 @@ public final class Secrets {
 
     /** Whether it is an object of cert-manager or the External Secrets Operator, neither of which creates pods for it. */
     static boolean isOfSecretOperator(Document document) {
-        return Nodes.text(document.root(), "apiVersion").matches("(cert-manager|(generators\\.)?external-secrets)\\.io/.*");
+        return Nodes.text(document.root(), "apiVersion")
+                .matches("(cert-manager|(generators\\.)?external-secrets)\\.io/.*");
     }
 
     /** Whether it is a Certificate of cert-manager. */

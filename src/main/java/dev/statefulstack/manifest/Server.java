@@ -1,11 +1,13 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** A server without system-specific accessors. */
+@Internal
 public final class Server extends ServerBase {
     private Server(Workload set, MapNode container) {
         super(set, container);

@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.tree.MapNode;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A container that runs a server, with its StatefulSet. Subclasses add system-specific accessors. */
+@Internal
 public abstract class ServerBase {
     private final Workload set;
     private final MapNode container;

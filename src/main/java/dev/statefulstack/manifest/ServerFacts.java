@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Facts about one system that the system-independent checks need. They get those of all systems from {@link
  * Inventory#facts}.
  */
+@Internal
 public interface ServerFacts {
     /** The last path segments of its image names. */
     List<String> images();

@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A Service manifest, with the accessors that checks need. */
+@Internal
 public record ServiceDocument(Document document) {
     static List<ServiceDocument> in(List<Document> documents) {
         List<ServiceDocument> services = new ArrayList<>();

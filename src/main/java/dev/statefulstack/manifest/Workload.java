@@ -1,5 +1,6 @@
 package dev.statefulstack.manifest;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.ImageReference;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template holds the pods' metadata and spec
  */
+@Internal
 public record Workload(Document document, MapNode template) {
     private static final MapNode NOTHING = new MapNode(List.of());
 

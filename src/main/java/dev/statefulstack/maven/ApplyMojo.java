@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Mojo(name = "apply", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public final class ApplyMojo extends StacksMojoBase {
     /** Does not ask. It does not cover steps that delete data or end rollback. */
     @Parameter(property = "statefulstack.yes", defaultValue = "false")

@@ -1,5 +1,7 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.project.Project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
@@ -21,6 +23,7 @@ import org.apache.maven.project.MavenProject;
         requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME,
         threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public final class CheckMojo extends FolderMojoBase {
     private static final String COMMAND_LINE = "default-cli";
 
@@ -42,7 +45,7 @@ public final class CheckMojo extends FolderMojoBase {
         // The deprecated name of --fix-hint: the project may depend on an older library than the plugin.
         command.addAll(List.of("--mend", isInBuildDirectory() ? COMMITTED : fixHint()));
         String summary = run(library, command);
-        if (isInBuildDirectory() && !summary.startsWith("no stacks")) {
+        if (isInBuildDirectory() && !summary.startsWith(Project.NO_STACKS)) {
             throw new MojoExecutionException("the goal check has nothing to compare with: outputDirectory is "
                     + outputDirectory()
                     + "\n  why: mvn clean deletes that directory, and it is not in version control,"

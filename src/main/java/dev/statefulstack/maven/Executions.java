@@ -52,12 +52,12 @@ final class Executions {
             Map<String, String> there = parameters(other.getConfiguration());
             boolean writes = other.getGoals().stream().anyMatch(GOALS::contains);
             if (writes && !other.equals(mine) && same(FOLDER, here, there) && !sameStacks(here, there)) {
-                throw new MojoExecutionException(
-                        "the executions '" + executionId + "' and '" + other.getId() + "' have the same outputDirectory "
-                                + here.getOrDefault(FOLDER, "(the default)") + " and different stacks: "
-                                + stacks(here) + ", and " + stacks(there)
-                                + "\n  why: each would delete what the other has written"
-                                + "\n  fix: give each a separate <outputDirectory>, or list all providers in one execution");
+                throw new MojoExecutionException("the executions '" + executionId + "' and '" + other.getId()
+                        + "' have the same outputDirectory "
+                        + here.getOrDefault(FOLDER, "(the default)") + " and different stacks: "
+                        + stacks(here) + ", and " + stacks(there)
+                        + "\n  why: each would delete what the other has written"
+                        + "\n  fix: give each a separate <outputDirectory>, or list all providers in one execution");
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A goal that works on the output directory. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public abstract class FolderMojoBase extends StacksMojoBase {
     /** The directory of the generated manifests. To keep them in version control, use a directory outside target. */
     @Parameter(

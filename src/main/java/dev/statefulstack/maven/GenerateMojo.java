@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
@@ -16,6 +17,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
         defaultPhase = LifecyclePhase.PROCESS_CLASSES,
         requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME,
         threadSafe = true)
+@Internal
 public final class GenerateMojo extends FolderMojoBase {
     /** Skips this goal. */
     @Parameter(property = "statefulstack.generate.skip", defaultValue = "false")

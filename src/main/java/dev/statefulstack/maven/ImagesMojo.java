@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -7,6 +8,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /** Lists the container images in the project's manifests, one per line. */
 @Mojo(name = "images", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
+@Internal
 public final class ImagesMojo extends TextMojoBase {
     /**
      * Prints SOURCE TARGET for each image that Environment.registry(...) redirects, as input for a tool that mirrors images.

@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
         requiresProject = false,
         requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME,
         threadSafe = true)
+@Internal
 public final class JshellMojo extends LibraryMojoBase {
     private static final String STARTUP = "dev/statefulstack/statefulstack.jsh";
 

@@ -135,7 +135,8 @@ final class Library implements AutoCloseable {
                     exitCode, out.toString(StandardCharsets.UTF_8), remarks, exitCode == 0 ? "" : failed + versions());
         } catch (InvocationTargetException e) {
             throw new MojoExecutionException(
-                    "the library failed: " + e.getCause() + versions() + "\n  fix: run with -e, and report the stack trace",
+                    "the library failed: " + e.getCause() + versions()
+                            + "\n  fix: run with -e, and report the stack trace",
                     e.getCause());
         } catch (ReflectiveOperationException | LinkageError e) {
             throw new MojoExecutionException("the project's statefulstack cannot be run: " + e + versions(), e);

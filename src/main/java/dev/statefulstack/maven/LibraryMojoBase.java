@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A goal that runs a command of the library, and translates its exit code into Maven's exceptions. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public abstract class LibraryMojoBase extends AbstractMojo {
     /** The exit code of a command that found a problem. */
     private static final int PROBLEM_FOUND = 1;

@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
         requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME,
         threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public final class LintMojo extends LibraryMojoBase {
     /** Files, directories, or glob patterns such as k8s/**.yaml. Default: outputDirectory. */
     @Parameter(property = "statefulstack.files")

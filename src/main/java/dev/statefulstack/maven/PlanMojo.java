@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.io.File;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Mojo(name = "plan", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public final class PlanMojo extends StacksMojoBase {
     /** The directory of the generated manifests, which contains the applied version. */
     @Parameter(

@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
@@ -8,6 +9,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
  * output, and prints its errors there even with -q.
  */
 @Mojo(name = "print", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
+@Internal
 public final class PrintMojo extends TextMojoBase {
     /** Called by Maven. */
     public PrintMojo() {

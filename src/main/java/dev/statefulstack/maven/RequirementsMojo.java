@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
@@ -8,6 +9,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
  * cluster.
  */
 @Mojo(name = "requirements", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
+@Internal
 public final class RequirementsMojo extends TextMojoBase {
     /** Called by Maven. */
     public RequirementsMojo() {

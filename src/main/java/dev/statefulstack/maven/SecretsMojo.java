@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists the Secrets that the project's stacks need in a cluster, and creates the missing passwords and certificates. */
 @Mojo(name = "secrets", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public final class SecretsMojo extends StacksMojoBase {
     /** Creates what is missing, and its namespace. Changes no existing value. */
     @Parameter(property = "statefulstack.secrets.create", defaultValue = "false")

@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A goal that works on the stacks of a project. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public abstract class StacksMojoBase extends LibraryMojoBase {
     /**
      * The StackProvider classes that define the stacks. Default: all public classes of the project that implement

@@ -1,5 +1,6 @@
 package dev.statefulstack.maven;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.File;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A goal that prints text for the selected environments of a project. */
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
+@Internal
 public abstract class TextMojoBase extends StacksMojoBase {
     private final String name;
 

@@ -1,5 +1,7 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.annotation.Internal;
+
 /**
  * A Prometheus alerting rule.
  *
@@ -10,8 +12,15 @@ package dev.statefulstack.monitoring;
  * @param description the description: the consequence, and what to do
  * @param isNormalInUpdates whether the alert is suppressed during rolling updates
  */
+@Internal
 public record Alert(
-        String name, String severity, int minutes, String query, String summary, String description, boolean isNormalInUpdates) {
+        String name,
+        String severity,
+        int minutes,
+        String query,
+        String summary,
+        String description,
+        boolean isNormalInUpdates) {
     /** Clients are affected now. */
     public static Alert critical(String name, int minutes, String query, String means, String next) {
         return new Alert(name, "critical", minutes, query, means, next, false);
@@ -27,7 +36,13 @@ public record Alert(
         String unread =
                 "up{$own,service=~\".*-headless\"} == 0 and on (namespace, pod) kube_pod_status_ready{condition=\"true\"} == 1";
         return new Alert(
-                name, severity, minutes, query + "\nunless on () (" + unread + ")", summary, description, isNormalInUpdates);
+                name,
+                severity,
+                minutes,
+                query + "\nunless on () (" + unread + ")",
+                summary,
+                description,
+                isNormalInUpdates);
     }
 
     /** Returns a copy that is suppressed during rolling updates, which can outlast any fixed {@code for} duration. */

@@ -1,5 +1,6 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Storage;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param image the image to copy the jar from; null if the server's image contains it
  * @param rules the agent's complete configuration file
  */
+@Internal
 public record JmxAgent(String stack, @Nullable String image, String jar, Port port, String rules) {
     /** The JMX exporter has no official image. Source: strimzi/strimzi-kafka-operator 1.2.0 docker-images/kafka-based/kafka/Dockerfile. */
     public static final String IMAGE = "quay.io/strimzi/kafka:1.2.0-kafka-4.3.1";

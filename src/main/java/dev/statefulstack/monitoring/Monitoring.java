@@ -1,12 +1,13 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.PrometheusSettings;
+import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.yaml.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The monitoring of one stack: its system's signals, combined with those that all stacks share. */
+@Internal
 public final class Monitoring {
     private final Plan plan;
     private final PrometheusSettings prometheus;
@@ -40,7 +42,8 @@ public final class Monitoring {
         probe = CertificateProbe.of(plan, hasTls);
 
         List<ServicePlan> accesses = new ArrayList<>(plan.parts().services());
-        exporters.forEach(exporter -> accesses.add(exporter.service(plan.labels().stack())));
+        exporters.forEach(
+                exporter -> accesses.add(exporter.service(plan.labels().stack())));
         for (ServicePlan access : accesses) {
             for (Port port : access.ports()) {
                 if (port.role() == Port.Role.METRICS || signals.ports().contains(port.name())) {
@@ -125,7 +128,9 @@ public final class Monitoring {
         labels.put("stack", plan.labels().stack());
         labels.put("severity", alert.severity());
         // Prometheus reads each value as a template.
-        prometheus.alertLabels().forEach((name, value) -> labels.put(name, value.replaceAll("\\{\\{+", "{{ \"$0\" }}")));
+        prometheus
+                .alertLabels()
+                .forEach((name, value) -> labels.put(name, value.replaceAll("\\{\\{+", "{{ \"$0\" }}")));
         return Json.object(
                 "alert",
                 name(alert),

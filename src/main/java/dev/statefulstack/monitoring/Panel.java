@@ -1,11 +1,14 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.annotation.Internal;
+
 /**
  * A graph on a Grafana dashboard.
  *
  * @param legend the legend format of each series, such as <code>{{pod}}</code>
  * @param query PromQL, with {@link Signals#OWN} among the label matchers
  */
+@Internal
 public record Panel(String title, Unit unit, String legend, String query) {
     /** A unit, with its Grafana ID. */
     public enum Unit {

@@ -1,5 +1,6 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Exporter;
 import java.util.List;
 
@@ -10,6 +11,7 @@ import java.util.List;
  * @param ports the names of member ports that serve metrics but have another role
  * @param startTls the STARTTLS exchange, as the blackbox exporter's {@code query_response}; empty for none
  */
+@Internal
 public record Signals(
         String title,
         List<Alert> alerts,

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import java.util.function.Predicate;
  * @param recover bash commands that run before the server of an empty member while only a minority has data; empty for none. They get the
  *     server's command in {@code "$@"}, and the hosts of the members with data and of all witnesses in {@code holders}
  */
+@Internal
 public record BootstrapGate(String hasData, String serverPort, String hasJoined, boolean votes, String recover) {
     /** Where an empty member answers its peers. No supported server uses it, and it is below the ephemeral ports. */
     public static final Port PORT = new Port("bootstrap-gate", 24680, Port.Role.PEER, "tcp");

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param needs the server's additional requirements
  * @param issuer the issuer of the generated cert-manager Certificate; null if the user creates the Secret
  */
+@Internal
 public record Certificate(
         String secret,
         List<String> names,
@@ -39,10 +41,13 @@ public record Certificate(
     @Override
     public List<Env.SecretKey> secretKeys() {
         List<Env.SecretKey> keys = new ArrayList<>();
-        String use = needs.contains(Need.CLIENT) ? "a certificate for server and client authentication" : "a certificate";
+        String use =
+                needs.contains(Need.CLIENT) ? "a certificate for server and client authentication" : "a certificate";
         keys.add(new Env.SecretKey(secret, "tls.crt", use + " with the names " + String.join(", ", names)));
         keys.add(new Env.SecretKey(
-                secret, "tls.key", "its private key" + (needs.contains(Need.PKCS8) ? " in PKCS#8: BEGIN PRIVATE KEY" : "")));
+                secret,
+                "tls.key",
+                "its private key" + (needs.contains(Need.PKCS8) ? " in PKCS#8: BEGIN PRIVATE KEY" : "")));
         if (needs.contains(Need.ISSUER)) {
             keys.add(new Env.SecretKey(secret, CA, "the CA certificate"));
         }

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.Map;
 
@@ -8,6 +9,7 @@ import java.util.Map;
  *
  * @param labels the labels that the pods must have; empty for all pods of the namespace
  */
+@Internal
 public record Client(String namespace, Map<String, String> labels) {
     /** All pods of the namespace. */
     public static Client of(String namespace) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param options advice on which options enable TLS and authentication; null if the stack has none
  * @param sql null unless this is an SQL server
  */
+@Internal
 public record ClientNeeds(
         @Nullable String protocol,
         boolean encrypted,

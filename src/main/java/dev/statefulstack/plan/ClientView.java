@@ -101,7 +101,8 @@ public final class ClientView implements Env.Source {
             }
             names.add(other.name());
         }
-        throw new IllegalArgumentException(host + " has no client port '" + portName + "'; its client ports are " + names);
+        throw new IllegalArgumentException(
+                host + " has no client port '" + portName + "'; its client ports are " + names);
     }
 
     /** Returns the host and port that clients connect to, such as {@code kafka.production.svc.cluster.local:9092}. */
@@ -227,7 +228,9 @@ public final class ClientView implements Env.Source {
         if (found == null) {
             String known = users == null
                     ? "it has no authentication"
-                    : users.isEmpty() ? "the stack references no passwords" : "it has " + String.join(", ", users.keySet());
+                    : users.isEmpty()
+                            ? "the stack references no passwords"
+                            : "it has " + String.join(", ", users.keySet());
             throw new IllegalArgumentException(this + " has no user '" + user + "'; " + known
                     + (users == null || users.isEmpty()
                             ? options()

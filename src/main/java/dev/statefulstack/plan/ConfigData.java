@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
  * @param changesInPlace see {@link #inPlace()}
  * @param rolling see {@link #rollingFor}
  */
+@Internal
 public record ConfigData(
         String name,
         Map<String, String> data,

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param command {@link Command#OF_IMAGE} for the image's entrypoint and arguments
  */
+@Internal
 public record Container(
         String name, String image, Command command, List<Env> env, Resources resources, Security security) {
     /**

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.Locale;
  * <p>Manifests always use fully qualified names. They have five dots, so resolvers skip the search list; they work from every
  * namespace; and certificates can contain them. Source: Kubernetes DNS specification; kubelet {@code ndots:5}.
  */
+@Internal
 public record Dns(TargetCluster target) {
     /** {@code kafka.production.svc.cluster.local}. */
     public String service(String service) {

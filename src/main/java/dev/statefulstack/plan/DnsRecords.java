@@ -1,9 +1,11 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Computes the DNS records of a plan, ordered by Service, member and port. */
+@Internal
 public final class DnsRecords {
     /** CoreDNS names an endpoint without a host name after its IP address. */
     private static final String DASHED_ADDRESS = "<dashed-address>";

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,6 +9,7 @@ import java.util.List;
  * <code>)</code>. <code>$$</code> is an escaped dollar sign. Source: kubernetes
  * third_party/forked/golang/expansion/expand.go.
  */
+@Internal
 public final class EnvReferences {
     private EnvReferences() {}
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
 /**
@@ -8,6 +9,7 @@ import java.util.List;
  *
  * @param pod its container and the ports it connects to. As with any task, member selectors do not match it
  */
+@Internal
 public record Exporter(Task pod, Port port) {
     /** The ID of {@code nobody}, which the exporter images specify by name. */
     private static final long USER = 65534;

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels the members' labels if they differ from the plan's, or null
  * @param wave how many {@linkplain SyncWave sync waves} after the plan's other objects the group is applied; 0 for the same wave
  */
+@Internal
 public record Group(
         Kind kind,
         Identity identity,

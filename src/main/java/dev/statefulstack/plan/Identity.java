@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +12,7 @@ import java.util.List;
  * @param headless the headless Service that gives members their DNS names; groups may share one
  * @param idBase the ID of the member with ordinal 0; the other IDs are consecutive
  */
+@Internal
 public record Identity(String group, PodRole role, String headless, int replicas, int firstOrdinal, int idBase) {
     /** No supported system runs more members in one group, so a larger number is probably a typo. */
     public static final int MAX_REPLICAS = 1000;

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param tag null when there is none
  * @param digest null when there is none
  */
+@Internal
 public record ImageReference(
         String repository, @Nullable String tag, @Nullable String digest) {
     /** Returns null if the text is not a valid image reference. */

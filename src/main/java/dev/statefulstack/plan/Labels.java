@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param podAnnotations the annotations of member pods
  * @param taskAnnotations the annotations of task pods
  */
+@Internal
 public record Labels(
         String system,
         String stack,

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param initContainers the init containers, in order
  * @param minReady seconds that a member must be ready before the next one is replaced
  */
+@Internal
 public record Lifecycle(Start start, List<Container.Step> initContainers, Probes probes, Stop stop, int minReady) {
     public Lifecycle {
         initContainers = List.copyOf(initContainers);

@@ -1,10 +1,12 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /** A file with the DNS name of each member, one a line. Its ConfigMap changes in place, so scaling restarts no pod. */
+@Internal
 public final class MemberList {
     private static final String NAME = "members";
     private static final String DIRECTORY = "/etc/statefulstack/" + NAME;

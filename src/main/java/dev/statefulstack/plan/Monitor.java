@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels the labels by which the Prometheus Operator selects the ServiceMonitor and the PrometheusRule; null without the Operator
  * @param ruleGroups the {@code groups} of a Prometheus rule file
  */
+@Internal
 public record Monitor(
         List<Endpoint> endpoints,
         List<Exporter> exporters,

@@ -1,8 +1,10 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Locale;
 
 /** The grammars of names, as the API server checks them. Source: apimachinery pkg/util/validation/validation.go. */
+@Internal
 public final class Names {
     /** Longest DNS label, and with it the longest pod name, host name and label value. */
     public static final int LABEL = 63;

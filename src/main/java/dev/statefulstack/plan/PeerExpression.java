@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * and <code>{port:NAME}</code> a port number. <code>{{</code> and <code>}}</code> are literal braces. Rendering throws on an unknown
  * placeholder, so call {@link #problem} first.
  */
+@Internal
 public final class PeerExpression {
     private static final String PORT = "port:";
 
@@ -117,8 +119,7 @@ public final class PeerExpression {
             default -> {
                 Port port = find(mark, ports);
                 if (port == null) {
-                    throw new IllegalStateException(
-                            "'" + item + "' has the unknown placeholder {" + mark + "}");
+                    throw new IllegalStateException("'" + item + "' has the unknown placeholder {" + mark + "}");
                 }
                 yield Integer.toString(port.number());
             }

@@ -143,7 +143,8 @@ public final class Peers implements Env.Source {
     /** Returns why the value cannot be computed for this group, or null if it can. Does not enumerate the members. */
     public @Nullable Problem problem(Group.Kind kind, Identity identity, List<Port> ports) {
         if (item == null || frame.prefix == null || frame.separator == null || frame.suffix == null) {
-            return new Problem("an argument is null", "pass a string; only the prefix, separator and suffix can be empty");
+            return new Problem(
+                    "an argument is null", "pass a string; only the prefix, separator and suffix can be empty");
         }
         if (item.isEmpty()) {
             return new Problem("the template is empty", "pass a template for each pod, such as {host}");

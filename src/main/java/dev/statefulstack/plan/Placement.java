@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param serviceAccount null for the namespace's default account
  * @param priorityClass null for the cluster's default
  */
+@Internal
 public record Placement(
         Map<String, String> nodeSelector,
         List<Toleration> tolerations,

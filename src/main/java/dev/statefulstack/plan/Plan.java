@@ -1,9 +1,11 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The complete, computed description of a stack, between its options and its Kubernetes objects. Unrelated to the command {@code plan}. */
+@Internal
 public record Plan(TargetCluster target, Labels labels, Placement placement, Protection protection, Parts parts) {
     /**
      * The components of the stack.

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
  * <p>A role with fewer labels covers all roles that have the same ones and more: {@code dc=dc1} covers
  * {@code dc=dc1, rack=r1}.
  */
+@Internal
 public record PodRole(Map<String, String> labels) {
     /** All pods of the stack. */
     public static final PodRole ALL = new PodRole(new TreeMap<>());

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespaces the namespaces that may scrape
  * @param disabledAlerts the names of disabled alerts
  */
+@Internal
 public record PrometheusSettings(
         boolean hasOperator,
         Map<String, String> labels,

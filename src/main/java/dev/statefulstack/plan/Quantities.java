@@ -1,11 +1,13 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and compares Kubernetes quantities, such as {@code 2Gi}, {@code 500m} and {@code 1.5}. */
+@Internal
 public final class Quantities {
     private static final long MIB = 1L << 20;
     private static final BigDecimal KIB = BigDecimal.valueOf(1L << 10);

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
 /**
@@ -7,6 +8,7 @@ import java.util.List;
  *
  * @param createsServiceAccount whether the stack generates the ServiceAccount
  */
+@Internal
 public record Rbac(boolean createsServiceAccount, List<Grant> grants) {
     public static final Rbac NONE = new Rbac(false, List.of());
 

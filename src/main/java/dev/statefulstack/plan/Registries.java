@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
  * @param all the mirror of all public registries; empty for none
  * @param single the mirrors of individual registries, by host
  */
+@Internal
 public record Registries(String all, Map<String, String> single) {
     /** No mirrors. */
     public static final Registries NONE = new Registries("", Collections.emptyMap());

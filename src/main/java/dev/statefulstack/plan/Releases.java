@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param series oldest first
  * @param upgradePaths the upgrade paths, oldest first
  */
-public record Releases(String image, String product, Version first, List<Series> series, List<UpgradePath> upgradePaths) {
+@Internal
+public record Releases(
+        String image, String product, Version first, List<Series> series, List<UpgradePath> upgradePaths) {
     /** The date on which support status is evaluated. {@code src/release/versions.sh} reports when to update it. */
     public static final String COMPARED = "2026-12-21";
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
 /**
@@ -9,6 +10,7 @@ import java.util.List;
  * @param peerRanges additional ports that only the stack's pods may connect to
  * @param maxUnavailable how many of the pods may be evicted at once
  */
+@Internal
 public record Safeguards(String name, PodRole role, List<Port> ports, List<PortRange> peerRanges, int maxUnavailable) {
     public Safeguards(String name, PodRole role, List<Port> ports, int maxUnavailable) {
         this(name, role, ports, List.of(), maxUnavailable);

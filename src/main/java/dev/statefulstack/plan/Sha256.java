@@ -1,10 +1,12 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /** Computes the SHA-256 of strings. */
+@Internal
 public final class Sha256 {
     private Sha256() {}
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,5 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param libpq the parameters of a libpq URI
  * @param reads the addresses for read-only clients; null if these are the read-only addresses
  */
+@Internal
 public record SqlAddresses(
         String hosts, String jdbc, String libpq, @Nullable SqlAddresses reads) {}

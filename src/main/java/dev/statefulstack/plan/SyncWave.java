@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Map;
 
 /**
@@ -9,6 +10,7 @@ import java.util.Map;
  *
  * <p>Source: argoproj/argo-cd docs/user-guide/sync-waves.md; argoproj/gitops-engine pkg/health/health_statefulset.go.
  */
+@Internal
 public final class SyncWave {
     public static final String ANNOTATION = "argocd.argoproj.io/sync-wave";
 

@@ -1,5 +1,7 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
+
 /**
  * The namespace and the Kubernetes cluster that a stack is generated for.
  *
@@ -8,6 +10,7 @@ package dev.statefulstack.plan;
  * @param registries the registry mirrors
  * @param assignsUserIds whether the cluster assigns user and group IDs and rejects others, as OpenShift does
  */
+@Internal
 public record TargetCluster(
         String namespace,
         String clusterDomain,

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param reaches the member ports that it connects to
  * @param schedule the CronJob's schedule, or null for a Job. A Job's template is immutable, so a changed Job runs under a new name
  */
+@Internal
 public record Task(
         String purpose,
         Container container,

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -9,6 +10,7 @@ import java.util.Set;
  *
  * <p>A placeholder without a value, or a value without a placeholder, is a bug and throws.
  */
+@Internal
 public final class Template {
     private final String file;
     private final String text;

@@ -36,7 +36,8 @@ final class HbaAddress {
                             "write /0 to /" + bits + "; /" + bits + " is a single address");
         }
         if (mask == null) {
-            return new HbaMistake("the address has no mask", "add /32 for a single IPv4 address, or /128 for a single IPv6 address");
+            return new HbaMistake(
+                    "the address has no mask", "add /32 for a single IPv4 address, or /128 for a single IPv6 address");
         }
         return bits(mask) == bits
                 ? null

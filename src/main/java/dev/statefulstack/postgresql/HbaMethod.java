@@ -64,7 +64,9 @@ final class HbaMethod {
     HbaMistake mistake() {
         String own = METHODS.get(name);
         if (own == null) {
-            return new HbaMistake("'" + name + "' is not an authentication method", "write one of " + String.join(", ", METHODS.keySet()));
+            return new HbaMistake(
+                    "'" + name + "' is not an authentication method",
+                    "write one of " + String.join(", ", METHODS.keySet()));
         }
         if (written.stream().anyMatch(option -> !option.contains("="))) {
             return new HbaMistake(

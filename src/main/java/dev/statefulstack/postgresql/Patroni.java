@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.ConfigNames;
@@ -22,6 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The system spec of PostgreSQL in images that include Patroni. */
+@Internal
 public final class Patroni {
     static final int SQL_PORT = 5432;
     static final int API_PORT = 8008;

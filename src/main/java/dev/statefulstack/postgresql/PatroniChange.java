@@ -189,8 +189,13 @@ final class PatroniChange {
                 add(
                         Effect.AT_RISK,
                         ETCD,
-                        old.document() + " holds the leader lock, and gets new volumes. The members then need: " + restart,
-                        Remedy.steps().after("Restart all members when the new etcd is ready.", List.of(Actions.call(set.after().document(), "delete", "pod", "-l", selector(server)))));
+                        old.document() + " holds the leader lock, and gets new volumes. The members then need: "
+                                + restart,
+                        Remedy.steps()
+                                .after(
+                                        "Restart all members when the new etcd is ready.",
+                                        List.of(Actions.call(
+                                                set.after().document(), "delete", "pod", "-l", selector(server)))));
             }
         }
     }
@@ -270,15 +275,16 @@ final class PatroniChange {
         List<Action> commands = new ArrayList<>();
         for (String role : List.of("primary", "replica")) {
             commands.add(Actions.exec(
-                    set.after(),
-                    set.after().firstPod(),
-                    server.text("name"),
-                    "patronictl",
-                    "restart",
-                    server.env(Patroni.SCOPE),
-                    "--force",
-                    "--role",
-                    role).disrupting());
+                            set.after(),
+                            set.after().firstPod(),
+                            server.text("name"),
+                            "patronictl",
+                            "restart",
+                            server.env(Patroni.SCOPE),
+                            "--force",
+                            "--role",
+                            role)
+                    .disrupting());
             if (set.after().replicas() == 1) {
                 break;
             }
@@ -291,7 +297,9 @@ final class PatroniChange {
                 LOWERED,
                 String.join(" and ", lowered) + (lowered.size() == 1 ? " is lowered" : " are lowered"),
                 Remedy.steps()
-                        .after("Restart PostgreSQL on the primary, and then on the standbys once they have received the new value.", commands));
+                        .after(
+                                "Restart PostgreSQL on the primary, and then on the standbys once they have received the new value.",
+                                commands));
     }
 
     /** Uses Patroni's defaults; 0 for parameters that may be lower on a standby than on the primary. */
@@ -369,15 +377,15 @@ final class PatroniChange {
                                 + " with patronictl switchover.",
                         server == null
                                 ? List.of()
-                                : List.of(
-                                        Actions.exec(
+                                : List.of(Actions.exec(
                                                 set.before(),
                                                 pod,
                                                 server.text("name"),
                                                 "sh",
                                                 "-c",
                                                 "stays() { " + stays
-                                                        + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }").disrupting()))
+                                                        + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }")
+                                        .disrupting()))
                 .withoutVolumes(set);
     }
 }

@@ -1,9 +1,9 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.plan.Names;
@@ -101,7 +101,8 @@ final class PatroniCheck implements ManifestCheck {
                         mount -> Nodes.text(mount, "mountPath").length()))
                 .map(mount -> Nodes.text(mount, "name"))
                 .orElse("");
-        boolean mayBeKept = directory.isEmpty() ? !server.set().claimTemplates().isEmpty() : server.isOnPersistentVolume(path);
+        boolean mayBeKept =
+                directory.isEmpty() ? !server.set().claimTemplates().isEmpty() : server.isOnPersistentVolume(path);
         if (!mayBeKept && Nodes.find(Nodes.named(server.set().volumes(), volume), "emptyDir") != null) {
             server.report(
                     DATA,

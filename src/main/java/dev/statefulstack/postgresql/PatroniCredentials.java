@@ -29,18 +29,18 @@ final class PatroniCredentials {
                 Credential.of("superuser password", Read.RELOAD)
                         .files(SUPERUSER)
                         .how(SET_BY_PRIMARY)
-                    .generated(Format.PASSWORD)
+                        .generated(Format.PASSWORD)
                         .ofClients(),
                 // If the reference changes, a restarted standby cannot stream: the primary still has the old password.
                 Credential.of("replication password", Read.RELOAD)
                         .files(REPLICATION)
                         .how(SET_BY_PRIMARY)
-                    .generated(Format.PASSWORD)
+                        .generated(Format.PASSWORD)
                         .shared(),
                 Credential.of("password of a database owner", Read.RELOAD)
                         .files(owners)
                         .how(SET_BY_PRIMARY)
-                    .generated(Format.PASSWORD)
+                        .generated(Format.PASSWORD)
                         .ofClients(),
                 Credential.of("certificate", Read.RELOAD)
                         .files(PostgreSqlConfig.TLS_FOLDER + "/tls.crt", PostgreSqlConfig.TLS_FOLDER + "/tls.key")

@@ -42,7 +42,8 @@ final class PatroniHealth {
         }
         String scope = Nodes.text(cluster, "scope");
         if (Nodes.text(cluster, "pause").equals("true")) {
-            facts.add(Fact.problem("automatic failover is paused").aboutCluster().why("run patronictl resume " + scope));
+            facts.add(
+                    Fact.problem("automatic failover is paused").aboutCluster().why("run patronictl resume " + scope));
         }
         if (!hasPrimary) {
             facts.add(Fact.problem("no member is the primary").aboutCluster().next("patronictl", "list"));

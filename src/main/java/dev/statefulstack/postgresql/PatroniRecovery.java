@@ -24,7 +24,8 @@ final class PatroniRecovery {
         if (loss.survivors().size() + loss.empty().size() < loss.set().replicas()) {
             lines.add("# Some members did not respond. Wait for them if you can: they may have newer data.");
         }
-        // Patroni rejects the failover until the lost primary's leader lock expires and the survivor's server has started.
+        // Patroni rejects the failover until the lost primary's leader lock expires and the survivor's server has
+        // started.
         lines.add("until " + Kubectl.exec(loss.set(), survivor, container, "patronictl", "list") + " | grep -q '"
                 + survivor + " .*Leader'; do");
         lines.add("  "

@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.HealthCheck;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** The system spec of a standalone PostgreSQL server with the official image. */
+@Internal
 public final class PostgreSql {
     private static final String PGDATA = "PGDATA";
 
@@ -135,7 +137,10 @@ public final class PostgreSql {
     }
 
     private static boolean isAtOldPath(Server server) {
-        return server.variable(PGDATA) == null && !server.mayBeSetElsewhere(PGDATA) && hasNewLayout(server) && mountsRootAt(server, DATA);
+        return server.variable(PGDATA) == null
+                && !server.mayBeSetElsewhere(PGDATA)
+                && hasNewLayout(server)
+                && mountsRootAt(server, DATA);
     }
 
     /** An image with no tag or with {@code latest} is the newest version. */

@@ -5,6 +5,7 @@ import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.adopt.Input;
 import dev.statefulstack.adopt.KnownCluster;
 import dev.statefulstack.adopt.Member;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.Env;
@@ -18,6 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a release of Bitnami's charts, or a stack's own manifests, into the stack's options. */
+@Internal
 public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
     public PostgreSqlImport() {
         super(
@@ -32,7 +34,8 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
                 parameter("LOG_TIMEZONE"),
                 parameter("LOG_LINE_PREFIX"),
                 new OptionMapping("POSTGRESQL_SHARED_PRELOAD_LIBRARIES", "", PostgreSqlImport::libraries),
-                OptionMapping.plain("POSTGRES_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication").inChart("0"),
+                OptionMapping.plain("POSTGRES_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication")
+                        .inChart("0"),
                 OptionMapping.plain("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "synchronousReplication")
                         .inChart("0"),
                 new OptionMapping(
@@ -109,8 +112,8 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
 
     @Override
     protected void part(KnownCluster<PostgreSqlStack> cluster, Member part, Calls calls) {
-        calls.note(
-                "the StatefulSet " + part.set().name() + ": delete it, and raise .replicas(n). New members clone the primary");
+        calls.note("the StatefulSet " + part.set().name()
+                + ": delete it, and raise .replicas(n). New members clone the primary");
     }
 
     @Override

@@ -12,8 +12,8 @@ import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.PodRole;
+import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -186,7 +186,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> {
         // The address of etcd lists members that are removed too, so the leader lock moves to the Kubernetes API.
         return shape.size("512Mi")
                 .reset(SYNCHRONOUS_REPLICATION, ETCD)
-                .resetKeys(CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
+                .resetKeys(
+                        CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
     }
 
     @Override

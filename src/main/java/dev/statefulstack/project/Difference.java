@@ -43,12 +43,15 @@ final class Difference {
             difference.add("  + ", shownNow, delta.getTarget());
         }
         if (deltas.isEmpty()) {
-            difference.add(
-                    "  only the line endings or the final newline differ; to stop Git from converting them, add"
-                            + " '* text=auto eol=lf' to .gitattributes");
+            difference.add("  only the line endings or the final newline differ; to stop Git from converting them, add"
+                    + " '* text=auto eol=lf' to .gitattributes");
         }
         if (difference.hidden > 0) {
-            difference.text.append("  and ").append(Counts.of(difference.hidden, "more line")).append('\n');
+            difference
+                    .text
+                    .append("  and ")
+                    .append(Counts.of(difference.hidden, "more line"))
+                    .append('\n');
         }
         return difference.text.toString();
     }

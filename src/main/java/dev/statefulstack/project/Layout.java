@@ -1,5 +1,6 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.stack.Manifests;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** How manifests are split into files. In every layout, each named environment has a separate folder. */
+@Internal
 public enum Layout {
     /** {@code kafka.yaml}: one file per stack. */
     STACK,

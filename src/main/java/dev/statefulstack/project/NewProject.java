@@ -1,5 +1,6 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.files.OutputFolder;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.script.ClassPath;
@@ -26,6 +27,7 @@ import java.util.Map;
  * @param name the cluster's name, which must be a DNS label
  * @param image the cluster's image, pinned so that a library upgrade does not change it
  */
+@Internal
 public record NewProject(String system, List<String> staging, List<String> production, String name, String image) {
     /** The file that the user edits next. */
     public static final String SOURCE = "src/main/java/com/example/Platform.java";

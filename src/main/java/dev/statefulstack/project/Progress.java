@@ -1,7 +1,10 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.annotation.Internal;
+
 /** A progress listener. Called from several threads. */
 @FunctionalInterface
+@Internal
 public interface Progress {
     Progress NONE = stacks -> {};
 

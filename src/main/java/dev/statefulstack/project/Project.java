@@ -1,5 +1,6 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Printable;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Generates, checks and prints the manifests of a project. */
+@Internal
 public final class Project {
     /**
      * The output folder and its options.
@@ -55,7 +57,7 @@ public final class Project {
      */
     public record Folder(Map<String, String> texts, Map<String, Object> origins) {}
 
-    private static final String NO_STACKS = "no stacks were found";
+    public static final String NO_STACKS = "no stacks were found";
 
     private final Sources sources;
     private final PrintStream err;
@@ -103,10 +105,12 @@ public final class Project {
         }
         List<String> stale = output.obsoleteButKept();
         if (!stale.isEmpty()) {
-            err.println(Printable.text("warning  " + target.folder() + ": no longer generated, but not deleted, because"
-                    + " a pattern of --keep matches: " + String.join(", ", stale)
-                    + "\n  why: applying the folder still applies these objects"
-                    + "\n  fix: delete the files if you want to remove the objects, and narrow the pattern to your own files"));
+            err.println(
+                    Printable.text(
+                            "warning  " + target.folder() + ": no longer generated, but not deleted, because"
+                                    + " a pattern of --keep matches: " + String.join(", ", stale)
+                                    + "\n  why: applying the folder still applies these objects"
+                                    + "\n  fix: delete the files if you want to remove the objects, and narrow the pattern to your own files"));
         }
         List<String> left = output.obsolete();
         Set<String> changing = new TreeSet<>(output.different().keySet());
@@ -178,7 +182,8 @@ public final class Project {
      */
     public String images(boolean pairs, List<String> environments) throws Problem, IOException {
         Map<String, String> all = new TreeMap<>();
-        for (StackGroup environment : validated(planned(environments), environments).values()) {
+        for (StackGroup environment :
+                validated(planned(environments), environments).values()) {
             all.putAll(environment.joined().images());
         }
         StringBuilder text = new StringBuilder();

@@ -1,5 +1,6 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.script.ClassPath;
 import dev.statefulstack.script.Problem;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param cache the cache of compiled scripts
  * @param stackTraces whether to print the full stack trace when a provider throws
  */
+@Internal
 public record Sources(
         List<Path> classes,
         List<String> providers,
@@ -72,7 +74,9 @@ public record Sources(
             try {
                 StackGroup emitted = new ScriptRunner(err, err, cache).stacks(script.toString());
                 group(groups, environment(script))
-                        .addAll(emitted, script.equals(scripts) ? String.valueOf(script.getFileName()) : relativePath(script));
+                        .addAll(
+                                emitted,
+                                script.equals(scripts) ? String.valueOf(script.getFileName()) : relativePath(script));
             } catch (Problem e) {
                 problems.add(e);
             }

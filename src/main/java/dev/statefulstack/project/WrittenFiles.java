@@ -1,5 +1,6 @@
 package dev.statefulstack.project;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Groups the generated manifests of a folder by environment. */
+@Internal
 public final class WrittenFiles {
     /** The file in the folder that lists them. */
     public static final String LIST = Index.FILE;

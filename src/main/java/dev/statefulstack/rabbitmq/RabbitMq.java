@@ -1,5 +1,6 @@
 package dev.statefulstack.rabbitmq;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Action;
 import dev.statefulstack.change.Actions;
 import dev.statefulstack.change.FatalMessage;
@@ -21,6 +22,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** The system description of RabbitMQ, for the Docker official image. */
+@Internal
 public final class RabbitMq {
     static final String NODE_NAME = "RABBITMQ_NODENAME";
     static final String LONG_NAMES = "RABBITMQ_USE_LONGNAME";
@@ -94,8 +96,9 @@ public final class RabbitMq {
                                             + " volume",
                                     "rabbitmqctl",
                                     "cluster_status")
-                            .destructive("{copy} has the cluster's data: delete {pod} and its PVC, and it rejoins as a new node;"
-                                    + " queues that exist only on it are lost"))
+                            .destructive(
+                                    "{copy} has the cluster's data: delete {pod} and its PVC, and it rejoins as a new node;"
+                                            + " queues that exist only on it are lost"))
             .rules(
                     new SystemRule(
                             Rule.error(
@@ -138,12 +141,20 @@ public final class RabbitMq {
     private static Remedy grow(StatefulSetPair set) {
         List<Action> commands = new ArrayList<>();
         for (String pod : set.addedPods()) {
-            commands.addAll(
-                    run(set, set.before().firstPod(), grow -> grow.doneIf("already (a )?member"), "rabbitmq-queues", "grow", node(set.before(), pod), "all"));
+            commands.addAll(run(
+                    set,
+                    set.before().firstPod(),
+                    grow -> grow.doneIf("already (a )?member"),
+                    "rabbitmq-queues",
+                    "grow",
+                    node(set.before(), pod),
+                    "all"));
         }
         return Remedy.steps()
                 .then(Actions.rolled(set.after()))
-                .after("Add a replica of each quorum queue to the new nodes: existing queues stay on the old ones.", commands);
+                .after(
+                        "Add a replica of each quorum queue to the new nodes: existing queues stay on the old ones.",
+                        commands);
     }
 
     /**
@@ -158,12 +169,22 @@ public final class RabbitMq {
         for (String pod : removed) {
             // With two replicas, both must be running to remove one of them.
             if (set.after().replicas() == 1 && pod.equals(removed.get(removed.size() - 1))) {
-                commands.addAll(
-                        run(set, set.before().firstPod(), Action::disrupting, "rabbitmq-queues", "shrink", node(set.before(), pod)));
+                commands.addAll(run(
+                        set,
+                        set.before().firstPod(),
+                        Action::disrupting,
+                        "rabbitmq-queues",
+                        "shrink",
+                        node(set.before(), pod)));
             }
             commands.addAll(run(set, pod, Action::disrupting, "rabbitmqctl", "stop_app"));
-            commands.addAll(
-                    run(set, set.before().firstPod(), forget, "rabbitmqctl", "forget_cluster_node", node(set.before(), pod)));
+            commands.addAll(run(
+                    set,
+                    set.before().firstPod(),
+                    forget,
+                    "rabbitmqctl",
+                    "forget_cluster_node",
+                    node(set.before(), pod)));
         }
         Version version = SPEC.version(set.before());
         boolean isOld = version != null && !version.isAtLeast(Version.of(3, 13, 0));
@@ -187,7 +208,14 @@ public final class RabbitMq {
             steps.before(
                     "Check whether 3.13 stores its metadata in Khepri. If khepri_db is enabled, stop here: 4.x cannot read the"
                             + " data. Create a new cluster, and migrate the messages to it.",
-                    run(set, set.before().firstPod(), Action::manual, "rabbitmqctl", "list_feature_flags", "name", "state"));
+                    run(
+                            set,
+                            set.before().firstPod(),
+                            Action::manual,
+                            "rabbitmqctl",
+                            "list_feature_flags",
+                            "name",
+                            "state"));
             steps.before(
                     "Replace classic mirrored queues, which have a policy with ha-mode, with quorum queues: 4.0 removes mirroring,"
                             + " and keeps one copy of each.",

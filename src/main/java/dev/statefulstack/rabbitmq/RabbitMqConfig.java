@@ -115,8 +115,10 @@ final class RabbitMqConfig {
         lines.put("cluster_formation.peer_discovery_backend", "classic_config");
         // A node without data that finds no peer within this many seconds forms a separate cluster, and never rejoins.
         // Before 3.13 the first node always waits that long.
-        lines.put("cluster_formation.discovery_retry_limit", isAtLeast(UNLIMITED_DISCOVERY_RETRIES) ? "unlimited" : "60");
-        // The import of definitions waits for enough nodes for the queue replicas. Capped, so that scaling up restarts no pod.
+        lines.put(
+                "cluster_formation.discovery_retry_limit", isAtLeast(UNLIMITED_DISCOVERY_RETRIES) ? "unlimited" : "60");
+        // The import of definitions waits for enough nodes for the queue replicas. Capped, so that scaling up restarts
+        // no pod.
         lines.put("cluster_formation.target_cluster_size_hint", Integer.toString(Math.min(settings.replicas(), 3)));
         if (!isAtLeast(RAFT_ONLY)) {
             lines.put("cluster_partition_handling", "pause_minority");

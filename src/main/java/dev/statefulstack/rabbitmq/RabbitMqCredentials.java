@@ -16,11 +16,11 @@ final class RabbitMqCredentials {
                     .shared(),
             // rabbitmq/rabbitmq-server deps/rabbitmq_cli ChangePasswordCommand; RabbitMQ documentation: access control.
             Credential.initialPassword(
-                    "RABBITMQ_(DEFAULT_PASS|PASSWORD)",
-                    "The command prompts for the new password.",
-                    "sh",
-                    "-c",
-                    "rabbitmqctl change_password \"${RABBITMQ_DEFAULT_USER:-guest}\"")
+                            "RABBITMQ_(DEFAULT_PASS|PASSWORD)",
+                            "The command prompts for the new password.",
+                            "sh",
+                            "-c",
+                            "rabbitmqctl change_password \"${RABBITMQ_DEFAULT_USER:-guest}\"")
                     .generated(Format.PASSWORD),
             Credential.of("name of the default user", Read.STORED_IN_SERVER)
                     .variables("RABBITMQ_DEFAULT_USER")

@@ -4,9 +4,11 @@ import dev.statefulstack.adopt.Calls;
 import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.adopt.Input;
 import dev.statefulstack.adopt.Member;
+import dev.statefulstack.annotation.Internal;
 import java.util.Map;
 
 /** Translates existing RabbitMQ manifests into stack options, for {@code import}. */
+@Internal
 public final class RabbitMqImport extends ImportBase<RabbitMqStack> {
     public RabbitMqImport() {
         super(RabbitMq.SPEC, RabbitMqStack::named, RabbitMqStack::takesOver, "RABBITMQ_.*");

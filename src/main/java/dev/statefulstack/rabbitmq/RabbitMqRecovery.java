@@ -54,8 +54,8 @@ final class RabbitMqRecovery {
 
     private void grow() {
         for (String other : loss.survivors().subList(1, loss.survivors().size())) {
-            commands.add(
-                    "# " + other + " is no longer a cluster member. Back up its classic queues, then replace its volume.");
+            commands.add("# " + other
+                    + " is no longer a cluster member. Back up its classic queues, then replace its volume.");
         }
         for (String pod : loss.empty()) {
             commands.add(Kubectl.call(set.document(), "wait", "pod/" + pod, "--for=condition=Ready", "--timeout=15m"));

@@ -15,9 +15,9 @@ import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
@@ -296,7 +296,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .port(MANAGEMENT, tls == null ? 15672 : MANAGEMENT_TLS)
                 .port("epmd", 4369, Port.Role.PEER)
                 .port("cluster-rpc", 25672, Port.Role.PEER)
-                // Nodes connect back to rabbitmqctl in other pods on this port. Source: RabbitMQ documentation, networking.
+                // Nodes connect back to rabbitmqctl in other pods on this port. Source: RabbitMQ documentation,
+                // networking.
                 .port("cli", 35672, Port.Role.PEER)
                 .port("prometheus", 15692, Port.Role.METRICS)
                 .env(RabbitMq.LONG_NAMES, "true")
@@ -305,7 +306,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .secretFile(RabbitMq.COOKIE, cookie.secret(), cookie.key())
                 .file(FOLDER + "enabled_plugins", config.plugins())
                 .file(FOLDER + "conf.d/90-stack.conf", config.text(), config.nodes())
-                // A TCP probe depends on no other node, so all can start together. A CLI probe would connect to the Erlang
+                // A TCP probe depends on no other node, so all can start together. A CLI probe would connect to the
+                // Erlang
                 // cluster on every run. Source: RabbitMQ documentation, monitoring: health checks as probes.
                 .readiness(Probe.tcp(amqp))
                 .beforeStop("sh", "-c", stop(settings))

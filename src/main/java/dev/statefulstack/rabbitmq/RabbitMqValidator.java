@@ -76,9 +76,17 @@ final class RabbitMqValidator extends ChecksBase {
         if (!json.get().strip().startsWith("{")) {
             add(LINE, json, "the definitions are not JSON", "pass the JSON itself, not a file name");
         } else if (!scan.problem().isEmpty()) {
-            add(LINE, json, "the definitions are not JSON: " + scan.problem(), scan.fix() + ": RabbitMQ reads strict JSON");
+            add(
+                    LINE,
+                    json,
+                    "the definitions are not JSON: " + scan.problem(),
+                    scan.fix() + ": RabbitMQ reads strict JSON");
         } else if (scan.keys().contains("password") || scan.keys().contains("password_hash")) {
-            add(LINE, json, "the definitions contain passwords, and would be stored in a ConfigMap", "move the users into the Secret");
+            add(
+                    LINE,
+                    json,
+                    "the definitions contain passwords, and would be stored in a ConfigMap",
+                    "move the users into the Secret");
         }
     }
 
@@ -86,7 +94,8 @@ final class RabbitMqValidator extends ChecksBase {
     private void known(Setting<?> about, String key, String written) {
         ImageReference image = settings.imageReference();
         Version version = image == null ? null : image.version();
-        ServerSettings.Remark remark = Known.ALL.remark(key.startsWith(PLUGIN) ? "plugin" : "setting", key, written, version);
+        ServerSettings.Remark remark =
+                Known.ALL.remark(key.startsWith(PLUGIN) ? "plugin" : "setting", key, written, version);
         if (remark == null) {
             return;
         }
@@ -111,7 +120,11 @@ final class RabbitMqValidator extends ChecksBase {
             add(LINE, line, what, "remove the call; .tls(secret) changes the ports");
         }
         if (!Names.containsOnly(key, "._-/$") || line.get().value().indexOf('\n') >= 0) {
-            add(LINE, line, "the key is invalid, or the value is not on one line", "use a setting such as \"heartbeat\", \"30\"");
+            add(
+                    LINE,
+                    line,
+                    "the key is invalid, or the value is not on one line",
+                    "use a setting such as \"heartbeat\", \"30\"");
         } else {
             known(line, key, key);
             ImageReference image = settings.imageReference();

@@ -1,5 +1,6 @@
 package dev.statefulstack.redact;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.redact.SecretNames.Level;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The one place that decides what is secret. The static methods recognize secrets by their name or syntax. An instance
  * knows the secrets of some input, and removes them from messages about it. It scans the input on first use.
  */
+@Internal
 public final class Redactor {
     /** What output has in place of a secret. */
     public static final String MASK = "***";

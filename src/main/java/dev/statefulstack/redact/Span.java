@@ -1,5 +1,7 @@
 package dev.statefulstack.redact;
 
+import dev.statefulstack.annotation.Internal;
+
 /**
  * A secret part of a string.
  *
@@ -7,6 +9,7 @@ package dev.statefulstack.redact;
  * @param name of the setting or flag, or a description such as {@code a URL}
  * @param isCertain whether it is certain enough for a warning; output leaves out the doubtful ones too
  */
+@Internal
 public record Span(int start, int end, String name, boolean isCertain) {
     /** The name of a password in an ACL rule of Redis or Valkey. */
     public static final String ACL_RULE = "an ACL rule";

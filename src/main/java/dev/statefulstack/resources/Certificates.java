@@ -49,7 +49,8 @@ final class Certificates {
         for (String name : certificate.names()) {
             (ADDRESS.matcher(name).matches() ? addresses : names).add(name);
         }
-        // Some issuers, such as Vault, require a common name. Without it the subject is empty, which Java rejects unless the
+        // Some issuers, such as Vault, require a common name. Without it the subject is empty, which Java rejects
+        // unless the
         // SAN extension is critical. Source: JDK X509CertInfo.verifyCert; smallstep/certificates issue 302.
         spec.put("commonName", plan.labels().stack());
         spec.put("dnsNames", names);

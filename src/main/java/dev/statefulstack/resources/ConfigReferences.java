@@ -1,5 +1,6 @@
 package dev.statefulstack.resources;
 
+import dev.statefulstack.annotation.Internal;
 import io.fabric8.kubernetes.api.model.ConfigMapEnvSource;
 import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.ConfigMapProjection;
@@ -18,6 +19,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the ConfigMap references in generated objects, including those that edits added. */
+@Internal
 public final class ConfigReferences {
     private ConfigReferences() {}
 

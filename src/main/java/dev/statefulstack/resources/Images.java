@@ -1,5 +1,6 @@
 package dev.statefulstack.resources;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Registries;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -14,6 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the images in generated objects, including those that edits added. */
+@Internal
 public final class Images {
     private Images() {}
 

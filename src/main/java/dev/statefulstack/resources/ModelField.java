@@ -121,8 +121,8 @@ final class ModelField {
         if (include.value() == JsonInclude.Include.NON_NULL || include.value() == JsonInclude.Include.NON_EMPTY) {
             return include.value() == JsonInclude.Include.NON_EMPTY;
         }
-        throw new UnsupportedValueException(describe(field) + " has @JsonInclude(" + include.value() + "), which is not supported. "
-                + CONVERT);
+        throw new UnsupportedValueException(
+                describe(field) + " has @JsonInclude(" + include.value() + "), which is not supported. " + CONVERT);
     }
 
     /** Any Jackson annotation except {@code JsonDeserialize} can change the output. */

@@ -1,5 +1,6 @@
 package dev.statefulstack.resources;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Jackson is not used, because loading it would dominate the startup time.
  */
+@Internal
 public final class ModelWalker {
     /** Deeper than any manifest; Jackson stops at the same depth (StreamWriteConstraints). */
     private static final int MAX_DEPTH = 500;
@@ -54,7 +56,8 @@ public final class ModelWalker {
             if (value(resource, 0) instanceof MapNode map) {
                 return map;
             }
-            throw new UnsupportedValueException(resource.getClass().getName() + " is a single value. Pass the object that contains it.");
+            throw new UnsupportedValueException(
+                    resource.getClass().getName() + " is a single value. Pass the object that contains it.");
         } catch (UnsupportedValueException refusal) {
             throw new IllegalArgumentException(message(resource, refusal), refusal);
         }
@@ -74,7 +77,8 @@ public final class ModelWalker {
             return number(number);
         }
         if (depth > MAX_DEPTH) {
-            throw new UnsupportedValueException("There are more than " + MAX_DEPTH + " levels. Look for an object that contains itself.");
+            throw new UnsupportedValueException(
+                    "There are more than " + MAX_DEPTH + " levels. Look for an object that contains itself.");
         }
         // instanceof List or Map would scan all interfaces of a model class, so the form is cached per class.
         ModelShape shape = ModelShape.of(value.getClass());
@@ -140,8 +144,8 @@ public final class ModelWalker {
             String key = entry.key().text();
             if (typed.get(key) != null) {
                 // Jackson would silently use the additional property.
-                throw new UnsupportedValueException("An additional property has the same name as a field of " + type.getName()
-                                + ", and both are set. Remove one of them.")
+                throw new UnsupportedValueException("An additional property has the same name as a field of "
+                                + type.getName() + ", and both are set. Remove one of them.")
                         .in(key);
             }
             entries.add(entry);
@@ -155,7 +159,8 @@ public final class ModelWalker {
         int size = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             if (!(entry.getKey() instanceof String key)) {
-                throw new UnsupportedValueException("The map has a key that is not a String: " + entry.getKey() + ". Use Strings as keys.");
+                throw new UnsupportedValueException(
+                        "The map has a key that is not a String: " + entry.getKey() + ". Use Strings as keys.");
             }
             try {
                 entries[size++] = new MapNode.Entry(key, value(entry.getValue(), depth));

@@ -7,11 +7,11 @@ import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Task;
@@ -98,7 +98,8 @@ final class Pods {
         pod.setAutomountServiceAccountToken(false);
         // Service links inject variables such as KAFKA_PORT=tcp://..., which images mistake for configuration.
         pod.setEnableServiceLinks(false);
-        pod.setSecurityContext(security(container.security().user(), plan.target().assignsUserIds()));
+        pod.setSecurityContext(
+                security(container.security().user(), plan.target().assignsUserIds()));
         place(pod, zone);
         pod.setVolumes(Volumes.of(storage));
         return pod;

@@ -1,8 +1,8 @@
 package dev.statefulstack.resources;
 
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Rbac;
 import dev.statefulstack.plan.PodRole;
+import dev.statefulstack.plan.Rbac;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccount;

@@ -1,5 +1,6 @@
 package dev.statefulstack.resources;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Group;
@@ -22,6 +23,7 @@ import java.util.List;
  *
  * <p>It uses constructors and setters, because fabric8's nested builders are about a hundred times slower and every run takes this path.
  */
+@Internal
 public final class ResourceFactory {
     private final Plan plan;
 

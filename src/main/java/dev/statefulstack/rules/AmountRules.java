@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.plan.Quantities;
@@ -7,6 +8,7 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /** Rules for memory, CPU and storage quantities. */
+@Internal
 public final class AmountRules {
     public static final Rule ILLEGAL = Rule.fatal(
             "quantity-illegal",

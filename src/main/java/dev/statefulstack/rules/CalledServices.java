@@ -1,10 +1,11 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.MemberAddresses;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServiceDocument;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
  * Checks for references to Services and pods that do not exist. It reports one only if a similar name exists, because
  * operators and other repositories create Services too.
  */
+@Internal
 public final class CalledServices implements ManifestCheck {
     private static final Rule UNKNOWN =
             Rule.warning("service-name-unknown", "the name does not resolve", "Kubernetes DNS specification");
@@ -148,8 +150,7 @@ public final class CalledServices implements ManifestCheck {
         String name = pod.substring(0, dash);
         String meant = Nearest.to(name, sets, Math.min(2, name.length() / 2));
         if (!meant.isEmpty()) {
-            token.report(
-                    POD, "there is no StatefulSet " + name, "did you mean " + meant + pod.substring(dash) + "?");
+            token.report(POD, "there is no StatefulSet " + name, "did you mean " + meant + pod.substring(dash) + "?");
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
@@ -88,11 +88,7 @@ final class ClaimCheck implements ManifestCheck {
         }
         if (volumes.contains(name)) {
             document.report(
-                    SHADOWS,
-                    claim,
-                    path,
-                    "'" + name + "' is also the name of a pod volume",
-                    "rename one of them");
+                    SHADOWS, claim, path, "'" + name + "' is also the name of a pod volume", "rename one of them");
         }
         if (!mounted.contains(name)) {
             document.report(

@@ -1,14 +1,16 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Checks for objects that are defined twice. */
+@Internal
 public final class DuplicateObjects implements ManifestCheck {
     public static final Rule DUPLICATE = Rule.error(
             "object-duplicate",

@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.EnvReferences;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -9,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rules for environment variables. The sources are files of kubernetes/kubernetes. */
+@Internal
 public final class EnvRules {
     public static final Rule NAME = Rule.fatal(
             "env-name-illegal",

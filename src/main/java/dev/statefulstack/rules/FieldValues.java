@@ -2,9 +2,9 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.rules.FieldTable.Field;
 import dev.statefulstack.tree.ListNode;
@@ -54,7 +54,8 @@ final class FieldValues implements ManifestCheck {
             String type = Nodes.text(document.root(), "apiVersion") + "/" + document.kind();
             Map<String, Field> fields = table.fields(type);
             if (!fields.isEmpty()) {
-                new Walker(document, table, RequiredFields.isComplete(document)).object(document.root(), type, fields, null);
+                new Walker(document, table, RequiredFields.isComplete(document))
+                        .object(document.root(), type, fields, null);
                 // The API server generates names for LimitRanges, and pod templates for other tools have no name.
                 if (!document.kind().equals("LimitRange") && !document.kind().equals("Pod")) {
                     FieldRelations.check(document, document.root(), "object", true, "");

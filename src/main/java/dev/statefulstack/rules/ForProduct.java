@@ -1,9 +1,10 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  * Runs one system's checks on third-party manifests. They see only that system's workloads, and one release in one
  * namespace of one directory at a time, because the input may contain several clusters of the system.
  */
+@Internal
 public final class ForProduct implements ManifestCheck {
     /** The label that identifies a chart's release. Source: Kubernetes documentation, recommended labels. */
     private static final String INSTANCE = "app.kubernetes.io/instance";

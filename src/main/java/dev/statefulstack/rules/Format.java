@@ -11,7 +11,9 @@ enum Format {
     LABEL("dns-label", "at most 63 lower-case letters, digits and dashes, with a letter or digit at both ends"),
     SUBDOMAIN("dns-name", "lower-case letters, digits, dashes and dots, with a letter or digit at both ends"),
     LABEL_VALUE("label-value", "at most 63 letters, digits and -_. with a letter or digit at both ends"),
-    KEY("key", "letters, digits and -_. with a letter or digit at both ends, and an optional domain and slash as prefix"),
+    KEY(
+            "key",
+            "letters, digits and -_. with a letter or digit at both ends, and an optional domain and slash as prefix"),
     DOMAIN_KEY("domain-key", "a domain, a slash and a name, such as example.com/name"),
     DATA_KEY("data-key", "letters, digits and -_."),
     SEGMENT("path-segment", "a string without / and %"),
@@ -81,8 +83,7 @@ enum Format {
             case AMOUNT -> isAmount(text);
             case SIGNED_AMOUNT -> Quantities.parse(text) != null;
             case BASE64 -> isBase64(text);
-            case CLUSTER_ADDRESS ->
-                text.equalsIgnoreCase("None") || isAddress(text); // Another rule checks the case.
+            case CLUSTER_ADDRESS -> text.equalsIgnoreCase("None") || isAddress(text); // Another rule checks the case.
             case HEADER -> isHeader(text);
             case ADDRESS -> isAddress(text);
             case NETWORK -> isNetwork(text);

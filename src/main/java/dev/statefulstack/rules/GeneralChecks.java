@@ -1,13 +1,15 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Runs the system-independent checks of manifests. */
+@Internal
 public final class GeneralChecks {
     /** Checks of a single document. Both stack options and third-party YAML can violate them. */
     private static final List<ManifestCheck> SINGLE = List.of(

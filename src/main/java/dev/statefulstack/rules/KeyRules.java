@@ -1,8 +1,10 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 
 /** Rules about the keys of YAML, for files and for the strings of {@code Environment.with}. */
+@Internal
 public final class KeyRules {
     public static final Rule DUPLICATE = Rule.warning(
             "yaml-duplicate-key",

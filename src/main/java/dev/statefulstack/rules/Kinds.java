@@ -2,10 +2,10 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.plan.Texts;
 import java.util.ArrayList;

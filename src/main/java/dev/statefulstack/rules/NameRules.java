@@ -1,8 +1,10 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 
 /** Rules for object names. */
+@Internal
 public final class NameRules {
     public static final Rule ILLEGAL = Rule.fatal(
             "name-illegal",

@@ -2,9 +2,9 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.MemberAddress;
 import dev.statefulstack.manifest.MemberAddresses;
 import dev.statefulstack.manifest.Nodes;
@@ -258,7 +258,9 @@ final class PeerAddresses implements ManifestCheck {
         String usual = domains.usual(member);
         if (!member.domain().isEmpty() && !member.domain().equals(usual) && domains.isFirst(member)) {
             member.report(
-                    DOMAINS, "other addresses use the cluster domain " + usual, "use the kubelet's clusterDomain everywhere");
+                    DOMAINS,
+                    "other addresses use the cluster domain " + usual,
+                    "use the kubelet's clusterDomain everywhere");
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 
 /** Rules for expressions that refer to members. */
+@Internal
 public final class PeerRules {
     public static final Rule MALFORMED = Rule.fatal(
             "peer-expression-malformed",

@@ -1,8 +1,8 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;

@@ -1,9 +1,11 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Names;
 
 /** Rules for port numbers and names. */
+@Internal
 public final class PortRules {
     public static final Rule RANGE = Rule.fatal(
             "port-out-of-range",

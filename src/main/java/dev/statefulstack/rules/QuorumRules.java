@@ -1,8 +1,10 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 
 /** Rules for the size of a quorum. Stacks also report them, at the user's line. */
+@Internal
 public final class QuorumRules {
     public static final Rule TOO_SMALL = Rule.error(
             "quorum-too-small",

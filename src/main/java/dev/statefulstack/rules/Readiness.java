@@ -2,9 +2,9 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.MemberAddress;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.manifest.ServerFacts;
@@ -100,7 +100,11 @@ final class Readiness implements ManifestCheck {
         Node grace = map.get("terminationGracePeriodSeconds");
         if (probe.equals("readinessProbe") && grace != null) {
             workload.report(
-                    THRESHOLD, grace, path, "a readiness probe cannot have terminationGracePeriodSeconds", "remove the field");
+                    THRESHOLD,
+                    grace,
+                    path,
+                    "a readiness probe cannot have terminationGracePeriodSeconds",
+                    "remove the field");
         }
     }
 

@@ -2,8 +2,8 @@ package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.PodIndex;
 import dev.statefulstack.manifest.Workload;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.statefulstack.rules;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
+import dev.statefulstack.manifest.PodConfiguration;
 import dev.statefulstack.manifest.PodIndex;
 import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.manifest.ServiceDocument;
-import dev.statefulstack.manifest.PodConfiguration;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
@@ -74,7 +74,10 @@ final class SeparateData implements ManifestCheck {
     private static boolean mayJoin(Workload set, Inventory all) {
         boolean asksApi = !Nodes.text(set.pod("serviceAccountName")).isEmpty()
                 && !Nodes.text(set.pod("automountServiceAccountToken")).equals("false");
-        if (asksApi || !all.addresses().between(set).isEmpty() || mountsUnknownConfigMap(set, all) || hasReplicationSettings(set, all)) {
+        if (asksApi
+                || !all.addresses().between(set).isEmpty()
+                || mountsUnknownConfigMap(set, all)
+                || hasReplicationSettings(set, all)) {
             return true;
         }
         // For a known database, file names and client addresses do not indicate peers.

@@ -1,5 +1,6 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * {@code src/main/texts/settings} has a list that is generated from its jars, and a list of additions. In a name, {@code *}
  * matches one user-defined segment, and a trailing dot makes the name a prefix.
  */
+@Internal
 public final class ServerSettings {
     /**
      * A problem with one setting.

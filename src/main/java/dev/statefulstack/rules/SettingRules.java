@@ -1,10 +1,12 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.redact.Span;
 import java.util.List;
 
 /** Rules for the settings of any server. */
+@Internal
 public final class SettingRules {
     private static final String SOURCE =
             "the servers' own lists; tried with Kafka 4.4.0, Cassandra 4.1.10 and 5.0.9, Elasticsearch 8.19.21, Redis 8.2.3,"

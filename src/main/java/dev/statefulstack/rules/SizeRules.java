@@ -1,9 +1,11 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import java.nio.charset.StandardCharsets;
 
 /** Size limits of objects. Stacks also report them, at the user's line. */
+@Internal
 public final class SizeRules {
     /** Bytes of all values of a ConfigMap or a Secret. Source: {@link #CONFIG_MAP}. */
     public static final int MAX_BYTES = 1 << 20;

@@ -1,15 +1,17 @@
 package dev.statefulstack.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /** Checks for objects that are too large for the API server, or for client-side apply. */
+@Internal
 public final class Sizes implements ManifestCheck {
     private static final Rule LARGE = Rule.warning(
             "config-too-large",

@@ -1,5 +1,6 @@
 package dev.statefulstack.script;
 
+import dev.statefulstack.annotation.Internal;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /** The class path that user code is compiled against: this library and its dependencies. */
+@Internal
 public final class ClassPath {
     /** Folders with more files are not fingerprinted. */
     private static final int MAX_FILES = 10_000;

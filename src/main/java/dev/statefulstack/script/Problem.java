@@ -1,6 +1,9 @@
 package dev.statefulstack.script;
 
+import dev.statefulstack.annotation.Internal;
+
 /** A command's failure, with a message for the user and an exit code. */
+@Internal
 public final class Problem extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -49,8 +49,7 @@ final class Problems {
     }
 
     Problem unfinished(int start) {
-        return Problem.wrong(
-                script.column(start) + ": error: unclosed comment\n" + script.excerpt(start));
+        return Problem.wrong(script.column(start) + ": error: unclosed comment\n" + script.excerpt(start));
     }
 
     Problem exit(int start, String call) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.script;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.files.FileNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * and the JDK. The cache is not used if other users can write to its folder, or the file system has no Unix permissions.
  * After any cache error, the script is compiled normally.
  */
+@Internal
 public final class ScriptCache {
     /** The folder, or {@link #OFF}. */
     public static final String VARIABLE = "STATEFULSTACK_CACHE";

@@ -1,5 +1,6 @@
 package dev.statefulstack.script;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
@@ -12,6 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a jshell script and writes the manifests of all the stacks that it emits. */
+@Internal
 public final class ScriptRunner {
     /** The documents were written. */
     public static final int GOOD = 0;
@@ -83,8 +85,8 @@ public final class ScriptRunner {
     public StackGroup stacks(String file) throws Problem {
         Script script = Script.read(file);
         if (file.endsWith(".yaml") || file.endsWith(".yml")) {
-            throw Problem.unreadable(file + ": this is a YAML file, but run takes a jshell script"
-                    + "\n  fix: lint " + file + " checks manifests, and import " + file + " converts them to a script");
+            throw Problem.unreadable(file + ": this is a YAML file, but run takes a jshell script" + "\n  fix: lint "
+                    + file + " checks manifests, and import " + file + " converts them to a script");
         }
         // ExitCalls cannot detect every exit, such as one inside a library.
         String ended = script.file() + ": the JVM exited while the script was running; nothing was written";

@@ -1,5 +1,6 @@
 package dev.statefulstack.script;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.files.Utf8Stream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
  * <p>Both guards affect the whole JVM, so only one caller runs at a time. The lock is a JVM-wide object, because a static
  * lock would exist once per class loader.
  */
+@Internal
 public final class UserCode {
     @FunctionalInterface
     public interface Action<T, E extends Exception> {

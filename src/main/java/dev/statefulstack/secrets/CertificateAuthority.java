@@ -143,16 +143,23 @@ final class CertificateAuthority {
      * @param previous the certificate that it replaces, whose subject it keeps: Kafka reloads no other
      */
     Secret issue(
-            Secret target, String commonName, Collection<String> names, @Nullable X509Certificate previous, Instant now) {
+            Secret target,
+            String commonName,
+            Collection<String> names,
+            @Nullable X509Certificate previous,
+            Instant now) {
         Instant caEnd = certificate.getNotAfter().toInstant();
         if (!caEnd.isAfter(now)) {
             throw unusable(secret, "its certificate has expired");
         }
         X500Name subject = previous != null
                 ? subject(previous)
-                : new X500NameBuilder().addRDN(BCStyle.CN, commonName(commonName)).build();
+                : new X500NameBuilder()
+                        .addRDN(BCStyle.CN, commonName(commonName))
+                        .build();
         GeneralName[] hosts = names.stream()
-                .map(name -> new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                .map(name ->
+                        new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toArray(GeneralName[]::new);
         KeyPair pair = keyPair(BITS);
         Instant end = caEnd.isBefore(now.plus(LIFETIME)) ? caEnd : now.plus(LIFETIME);

@@ -1,5 +1,6 @@
 package dev.statefulstack.secrets;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.Program;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param what such as {@code tls.crt expires on 2027-01-05, in 9 days}
  */
+@Internal
 public record CertificateExpiry(String secret, String what, boolean hasExpired, String fix) {
     /** The annotation on the Secrets that cert-manager writes. */
     static final String CERT_MANAGER = "cert-manager.io/certificate-name";
@@ -53,7 +55,12 @@ public record CertificateExpiry(String secret, String what, boolean hasExpired, 
             Program.Answer answer = cluster.run(
                     KubectlStore.SECONDS,
                     KubectlStore.in(
-                            need.namespace(), "get", "secret/" + need.name(), "--ignore-not-found", "-o", PUBLIC_PARTS));
+                            need.namespace(),
+                            "get",
+                            "secret/" + need.name(),
+                            "--ignore-not-found",
+                            "-o",
+                            PUBLIC_PARTS));
             String[] parts = answer.text().split(";", -1);
             if (answer.exitCode() != 0) {
                 unseen.add("when the certificate in the Secret " + need + " expires: " + Redactor.text(answer.err()));
@@ -86,7 +93,8 @@ public record CertificateExpiry(String secret, String what, boolean hasExpired, 
         Instant end = first.getNotAfter().toInstant();
         Duration left = Duration.between(now, end);
         // cert-manager renews with a third of the lifetime left, so its certificates are late only after that.
-        Duration quarter = Duration.between(first.getNotBefore().toInstant(), end).dividedBy(4);
+        Duration quarter =
+                Duration.between(first.getNotBefore().toInstant(), end).dividedBy(4);
         if (left.compareTo(NOTICE) > 0 || (!certManager.isEmpty() && left.compareTo(quarter) > 0)) {
             return null;
         }
@@ -101,7 +109,8 @@ public record CertificateExpiry(String secret, String what, boolean hasExpired, 
                 certManager.isEmpty()
                         ? "run statefulstack secrets --renew with your manifests, or renew it where it was issued"
                         : "see why cert-manager does not renew it: "
-                                + Kubectl.call(need.readers().get(0).document(), "describe", "certificate", certManager));
+                                + Kubectl.call(
+                                        need.readers().get(0).document(), "describe", "certificate", certManager));
     }
 
     /** As {@code doctor} prints it. */

@@ -79,9 +79,8 @@ final class Generation {
         }
         for (SecretNeed need : cluster.needs()) {
             SecretNeed.Key key = need.keys().get(SecretNeed.CA);
-            Write original = key == null || key.original().isEmpty()
-                    ? null
-                    : writes.get(Secret.id(key.original(), need.name()));
+            Write original =
+                    key == null || key.original().isEmpty() ? null : writes.get(Secret.id(key.original(), need.name()));
             if (original != null
                     && original.keys().contains(SecretNeed.CA)
                     && current(need).has(SecretNeed.CA)) {

@@ -127,8 +127,9 @@ final class Inspection {
             if (source != null && source.has(name)) {
                 return true;
             }
-            SecretNeed.Key same =
-                    original == null ? null : original.keys().get(name.equals(SecretNeed.CA) ? SecretNeed.CERTIFICATE : name);
+            SecretNeed.Key same = original == null
+                    ? null
+                    : original.keys().get(name.equals(SecretNeed.CA) ? SecretNeed.CERTIFICATE : name);
             return original != null
                     && same != null
                     && original.provider().isEmpty()
@@ -176,7 +177,8 @@ final class Inspection {
             return List.of();
         }
         if (own != null) {
-            details.add("fix: run this command again with --renew" + (secret.manager().isEmpty() ? "" : " --print"));
+            details.add("fix: run this command again with --renew"
+                    + (secret.manager().isEmpty() ? "" : " --print"));
         } else if (expiry != null) {
             details.add("fix: " + (secret.certManager().isEmpty() ? "renew it where it was issued" : expiry.fix()));
         }

@@ -85,8 +85,8 @@ final class KubectlStore implements SecretStore {
             check(secret, "create", created);
             return "";
         }
-        Object namespace =
-                Json.object("apiVersion", "v1", "kind", "Namespace", "metadata", Json.object("name", secret.namespace()));
+        Object namespace = Json.object(
+                "apiVersion", "v1", "kind", "Namespace", "metadata", Json.object("name", secret.namespace()));
         // With the annotation that a later kubectl apply of a Namespace expects.
         check(
                 secret,

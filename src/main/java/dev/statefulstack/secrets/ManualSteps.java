@@ -38,7 +38,8 @@ final class ManualSteps {
         for (Workload reader : need.readers()) {
             for (MapNode container : reader.allContainers()) {
                 for (MapNode variable : Nodes.maps(container, "env")) {
-                    if (Nodes.text(variable, "valueFrom", "secretKeyRef", "name").equals(need.name())
+                    if (Nodes.text(variable, "valueFrom", "secretKeyRef", "name")
+                                    .equals(need.name())
                             && Nodes.text(variable, "valueFrom", "secretKeyRef", "key")
                                     .equals(key)) {
                         return "variable " + Nodes.text(variable, "name") + " of " + title(reader);
@@ -46,8 +47,8 @@ final class ManualSteps {
                 }
             }
             if (PodReferences.in(reader.template(), "Secret").entrySet().stream()
-                    .anyMatch(read -> read.getKey().equals(need.name())
-                            && read.getValue().contains(key))) {
+                    .anyMatch(read ->
+                            read.getKey().equals(need.name()) && read.getValue().contains(key))) {
                 return "file of " + title(reader);
             }
         }

@@ -1,5 +1,6 @@
 package dev.statefulstack.secrets;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Cluster;
 import dev.statefulstack.change.SecretNeed;
 import dev.statefulstack.change.SecretNeeds;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
  * }
  * }</pre>
  */
+@Internal
 public final class SecretPlan {
     private final SecretStore store;
     private final Instant now;
@@ -36,7 +38,8 @@ public final class SecretPlan {
     SecretPlan(List<SecretNeed> needs, SecretStore store, Collection<String> ignoredData, Instant now) {
         for (String name : ignoredData) {
             if (needs.stream()
-                    .noneMatch(need -> need.name().equals(name) || need.toString().equals(name))) {
+                    .noneMatch(
+                            need -> need.name().equals(name) || need.toString().equals(name))) {
                 throw new UnusableInputException("--ignore-data: the manifests need no Secret '" + name + "'"
                         + "\n  fix: name one as statefulstack secrets lists it");
             }
@@ -76,7 +79,9 @@ public final class SecretPlan {
     /** Returns the statuses that have one of these states. */
     public List<SecretStatus> in(State... states) {
         List<State> wanted = List.of(states);
-        return statuses.stream().filter(status -> wanted.contains(status.state())).toList();
+        return statuses.stream()
+                .filter(status -> wanted.contains(status.state()))
+                .toList();
     }
 
     /**

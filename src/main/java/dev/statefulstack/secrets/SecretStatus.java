@@ -1,5 +1,6 @@
 package dev.statefulstack.secrets;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.SecretNeed;
 import dev.statefulstack.check.Printable;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Locale;
  * @param keys those that it is about; empty for the whole Secret
  * @param details further lines, such as {@code why:} and {@code fix:}
  */
+@Internal
 public record SecretStatus(SecretNeed secret, State state, List<String> keys, List<String> details) {
     /** From harmless to blocking. */
     public enum State {
@@ -35,7 +37,8 @@ public record SecretStatus(SecretNeed secret, State state, List<String> keys, Li
     }
 
     static String line(String word, String secret, List<String> keys, List<String> details) {
-        StringBuilder text = new StringBuilder(Printable.line(String.format(Locale.ROOT, "%-9s", word) + secret
+        StringBuilder text = new StringBuilder(Printable.line(String.format(Locale.ROOT, "%-9s", word)
+                + secret
                 + (keys.isEmpty() ? "" : ": " + String.join(", ", keys))));
         details.forEach(detail -> text.append("\n  ").append(Printable.line(detail)));
         return text.toString();

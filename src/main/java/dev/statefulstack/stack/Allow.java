@@ -41,8 +41,8 @@ final class Allow {
             KeyValue entry = allow.get();
             Rule rule = byId.get(entry.key());
             if (rule == null && Rule.RETIRED.contains(entry.key())) {
-                report.add(
-                        settings.finding(RETIRED, allow, "the rule '" + entry.key() + "' was removed", "remove the call"));
+                report.add(settings.finding(
+                        RETIRED, allow, "the rule '" + entry.key() + "' was removed", "remove the call"));
             } else if (rule == null) {
                 report.add(settings.finding(
                         UNKNOWN,

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.stack.Requirement.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /** Formats the prerequisites of the first apply as a checklist. */
+@Internal
 public final class Checklist {
     private static final String INTRODUCTION = """
             Prerequisites for the first apply. Each command creates the item, or checks that it exists.

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.ImageReference;
@@ -13,6 +14,7 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /** The base class of option validators. */
+@Internal
 public abstract class ChecksBase {
     static final Rule NO_EFFECT = Rule.warning("option-without-effect", "the call has no effect", "statefulstack");
 

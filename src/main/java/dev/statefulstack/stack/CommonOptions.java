@@ -7,8 +7,8 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Prometheus;
-import dev.statefulstack.plan.Toleration;
 import dev.statefulstack.plan.PrometheusSettings;
+import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,8 @@ final class CommonOptions {
     static final Option<Issuer> ISSUER = Option.of("certificateFrom");
 
     /** Empty if the stack opts out of its environment's monitoring. */
-    static final Option<Optional<PrometheusSettings>> MONITORING = Option.holding("monitoring", "settings", CommonOptions::namesOf);
+    static final Option<Optional<PrometheusSettings>> MONITORING =
+            Option.holding("monitoring", "settings", CommonOptions::namesOf);
 
     static final Option<Edit<?>> EDIT = Option.of("edit");
     static final Option<KeyValue> ALLOW = Option.of("allow");

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Nodes;
@@ -22,6 +23,7 @@ import java.util.TreeSet;
  * Finds other stacks and custom objects that reference a stack's ConfigMap by its base name. The stack writes a copy under that name, so
  * that their references stay valid.
  */
+@Internal
 public final class ConfigReaders {
     private static final Rule RENAMED = Rule.warning(
             "config-map-named-by-content",

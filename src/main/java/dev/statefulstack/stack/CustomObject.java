@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param findings the findings from reading it; includes an error if there is no root
  */
 record CustomObject(@Nullable MapNode root, List<Finding> findings, CallSite line) {
-    private static final Rule UNREADABLE =
-            Rule.fatal("own-object-unreadable", "an object that cannot be read cannot be written to the output", "statefulstack");
+    private static final Rule UNREADABLE = Rule.fatal(
+            "own-object-unreadable", "an object that cannot be read cannot be written to the output", "statefulstack");
 
     private static final String CALL = ".with(...)";
 

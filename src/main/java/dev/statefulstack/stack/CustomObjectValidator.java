@@ -4,14 +4,14 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.FieldTypes;
 import dev.statefulstack.manifest.Groups;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Nodes;
-import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.rules.DuplicateObjects;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -36,7 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CustomObjectValidator {
     private static final Rule MAYBE_NAMESPACE = Rule.warning(
-            "own-object-maybe-without-namespace", CustomObjects.NO_NAMESPACE.why(), CustomObjects.NO_NAMESPACE.source());
+            "own-object-maybe-without-namespace",
+            CustomObjects.NO_NAMESPACE.why(),
+            CustomObjects.NO_NAMESPACE.source());
 
     private static final Rule GENERATED_NAME = Rule.warning(
             "own-object-generate-name",
@@ -150,8 +152,8 @@ final class CustomObjectValidator {
                     MAYBE_NAMESPACE,
                     "metadata",
                     "the custom resource has no namespace",
-                    "set metadata.namespace; if the kind is cluster-scoped, add the annotation "
-                            + Document.ALLOW + MAYBE_NAMESPACE.id());
+                    "set metadata.namespace; if the kind is cluster-scoped, add the annotation " + Document.ALLOW
+                            + MAYBE_NAMESPACE.id());
         }
         if (document.name().isEmpty() && !CustomObject.name(document).isEmpty()) {
             document.report(

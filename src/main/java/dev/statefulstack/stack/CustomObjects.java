@@ -227,6 +227,10 @@ final class CustomObjects implements AnyStack {
     @Override
     public ClientView clientView() {
         throw new InvalidStackException(List.of(new Finding(
-                StackBase.NO_CLIENTS, NAME, "custom objects have no client view", "call .clientView() on the stack that clients connect to", "")));
+                StackBase.NO_CLIENTS,
+                NAME,
+                "custom objects have no client view",
+                "call .clientView() on the stack that clients connect to",
+                "")));
     }
 }

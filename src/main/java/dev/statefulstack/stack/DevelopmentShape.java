@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Env;
 
 /**
@@ -8,6 +9,7 @@ import dev.statefulstack.plan.Env;
  * system changes what else depends on size. Immutable: each method returns a modified copy.
  */
 @CheckReturnValue
+@Internal
 public final class DevelopmentShape {
     private static final String CPU = "100m";
     private static final String STORAGE = "5Gi";
@@ -29,7 +31,8 @@ public final class DevelopmentShape {
         if (call == null) {
             return stack;
         }
-        DevelopmentShape shared = new DevelopmentShape(stack.options().orElse(CommonOptions.FULL_SIZE, stack), call.origin())
+        DevelopmentShape shared = new DevelopmentShape(
+                        stack.options().orElse(CommonOptions.FULL_SIZE, stack), call.origin())
                 .set(CommonOptions.REPLICAS, 1)
                 .set(CommonOptions.CPU, new CommonOptions.Cpu(CPU, null))
                 // The nodes of a local Kubernetes cluster have no zone label.
@@ -47,7 +50,9 @@ public final class DevelopmentShape {
         CommonOptions.Disk disk = options.find(CommonOptions.STORAGE);
         // A default, because some systems warn about a call of .storage that has no effect.
         Options small = options.without(CommonOptions.STORAGE)
-                .orElse(CommonOptions.STORAGE, new CommonOptions.Disk(STORAGE, disk == null ? null : disk.storageClass()));
+                .orElse(
+                        CommonOptions.STORAGE,
+                        new CommonOptions.Disk(STORAGE, disk == null ? null : disk.storageClass()));
         return with(small).set(CommonOptions.MEMORY, memory);
     }
 
@@ -78,7 +83,8 @@ public final class DevelopmentShape {
 
     /** Sets an environment variable, or replaces the stack's value. */
     public DevelopmentShape env(String name, String value) {
-        return with(options.without(CommonOptions.ENV, name).add(CommonOptions.ENV, Env.of(name, value), origin, name, value));
+        return with(options.without(CommonOptions.ENV, name)
+                .add(CommonOptions.ENV, Env.of(name, value), origin, name, value));
     }
 
     /** Silences a rule that this shape violates on purpose, also for {@code lint}. */

@@ -31,8 +31,8 @@ final class Edits {
             "edit-changes-names",
             "names, peer lists, dns() and clientView() are computed from the options, and do not reflect edits",
             "statefulstack");
-    private static final Rule UNWRITABLE = Rule.fatal(
-            "object-not-writable", "the value's type cannot be serialized correctly", "statefulstack");
+    private static final Rule UNWRITABLE =
+            Rule.fatal("object-not-writable", "the value's type cannot be serialized correctly", "statefulstack");
     /** The fields that determine the names and addresses of an object and its pods. */
     private static final String[][] IDENTITY = {
         {"metadata", "name"},
@@ -130,8 +130,7 @@ final class Edits {
         lines.put(resource, setting.origin());
         MapNode after = walk(resource);
         if (nameOf(resource).isEmpty()) {
-            report.add(settings.finding(
-                    FAILED, setting, "the edit removed the object's name", "keep metadata.name"));
+            report.add(settings.finding(FAILED, setting, "the edit removed the object's name", "keep metadata.name"));
         } else if (before != null && after != null) {
             compare(resource, before, after, setting);
         }

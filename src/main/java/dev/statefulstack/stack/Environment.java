@@ -62,10 +62,9 @@ public final class Environment {
     public static Environment of(String name, Collection<? extends AnyStack> stacks) {
         for (String part : name.split(SEPARATOR, -1)) {
             if (!FOLDER.matcher(part).matches()) {
-                throw new IllegalArgumentException(
-                        "'" + name + "' is not a valid environment name, because '" + part
-                                + "' is not a valid directory name: use letters, digits, dots, dashes and underscores, and start and"
-                                + " end with a letter or digit");
+                throw new IllegalArgumentException("'" + name + "' is not a valid environment name, because '" + part
+                        + "' is not a valid directory name: use letters, digits, dots, dashes and underscores, and start and"
+                        + " end with a letter or digit");
             }
         }
         return checked(name, stacks);
@@ -175,7 +174,8 @@ public final class Environment {
 
     /** Adds Prometheus metrics, alerts and a Grafana dashboard to every stack. */
     public Environment monitoring(Prometheus prometheus) {
-        return with(shared.set(CommonOptions.MONITORING, CommonOptions.monitoring(prometheus), CallSite.ofUser(), prometheus));
+        return with(shared.set(
+                CommonOptions.MONITORING, CommonOptions.monitoring(prometheus), CallSite.ofUser(), prometheus));
     }
 
     /**
@@ -225,9 +225,7 @@ public final class Environment {
         List<CustomObject> more = new ArrayList<>(customObjects);
         for (HasMetadata object : objects) {
             more.add(CustomObject.of(
-                    Objects.requireNonNull(
-                            object, () -> "an object of the environment '" + name + "' is null"),
-                    line));
+                    Objects.requireNonNull(object, () -> "an object of the environment '" + name + "' is null"), line));
         }
         return new Environment(name, stacks, shared, more);
     }

@@ -1,11 +1,13 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Runs the checks that need all stacks of an environment, or all environments of a project. */
+@Internal
 public final class Environments {
     private Environments() {}
 

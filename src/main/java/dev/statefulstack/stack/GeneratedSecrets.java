@@ -165,8 +165,12 @@ final class GeneratedSecrets {
         Map<String, @Nullable Object> spec = certificateSpec(need.name(), ca, wanted.stack(), "8760h", "1440h");
         spec.put("privateKey", privateKey(2048, "Always"));
         spec.put("usages", List.of("digital signature", "key encipherment", "server auth", "client auth"));
-        spec.put("dnsNames", wanted.names().stream().filter(name -> !isAddress(name)).toList());
-        spec.put("ipAddresses", wanted.names().stream().filter(GeneratedSecrets::isAddress).toList());
+        spec.put(
+                "dnsNames",
+                wanted.names().stream().filter(name -> !isAddress(name)).toList());
+        spec.put(
+                "ipAddresses",
+                wanted.names().stream().filter(GeneratedSecrets::isAddress).toList());
         add(CERT_MANAGER, "Certificate", metadata(need, need.name(), owner), spec);
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.ImageReference;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param system the system's display name
  */
+@Internal
 public record ImageVersions(String system, Rules rules, Releases known) {
     static final Rule END_OF_LIFE = Rule.warning(
             "image-series-over",

@@ -35,8 +35,7 @@ public final class InvalidStackException extends RuntimeException {
 
     private static String message(List<Finding> errors) {
         StringBuilder report = new StringBuilder();
-        report.append(Counts.of(errors.size(), "error"))
-                .append(", nothing was written");
+        report.append(Counts.of(errors.size(), "error")).append(", nothing was written");
         for (Finding error : errors) {
             report.append("\n\n").append(error);
         }

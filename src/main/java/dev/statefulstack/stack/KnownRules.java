@@ -1,12 +1,13 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.FieldTypes;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.rules.AmountRules;
-import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.rules.EnvRules;
+import dev.statefulstack.rules.GeneralChecks;
 import dev.statefulstack.rules.KeyRules;
 import dev.statefulstack.rules.NameRules;
 import dev.statefulstack.rules.PeerRules;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the rules of stacks and environments, for {@code .allow} and for the rule catalog. */
+@Internal
 public final class KnownRules {
     private KnownRules() {}
 
@@ -62,7 +64,12 @@ public final class KnownRules {
 
     /** Returns the additional rules for objects that {@code Environment.with} adds. */
     public static List<Rule> ofAddedObjects() {
-        List<Rule> rules = Rule.in(CustomObject.class, CustomObjects.class, CustomObjectValidator.class, KeyRules.class);
+        List<Rule> rules = Rule.in(
+                CustomObject.class,
+                CustomObjects.class,
+                CustomObjectValidator.class,
+                KeyRules.class,
+                GeneratedSecrets.class);
         rules.addAll(FieldTypes.rules());
         return rules;
     }

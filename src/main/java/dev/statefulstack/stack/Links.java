@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.ConfigNames;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
  * A stack's Services, and its references to other Services. Only this summary is kept until the whole environment is known, because the
  * manifests of thousands of stacks would not fit in memory.
  */
+@Internal
 public final class Links {
     private final AnyStack stack;
     private final String line;

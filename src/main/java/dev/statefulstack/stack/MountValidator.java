@@ -172,7 +172,8 @@ final class MountValidator extends ChecksBase {
                 add(
                         PeerRules.MALFORMED,
                         setting,
-                        entry.getValue() + ": all pods read the same file, and Kubernetes does not expand variables in it",
+                        entry.getValue()
+                                + ": all pods read the same file, and Kubernetes does not expand variables in it",
                         "pass it as an environment variable or an argument: .env(name, Peers.self(...))");
             } else {
                 peers.accept(setting, entry.getValue());

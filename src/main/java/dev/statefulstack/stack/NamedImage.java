@@ -1,8 +1,11 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
+
 /**
  * A custom image, with the official image that the user declared it compatible with.
  *
  * @param <C> the system's type that describes an official image
  */
+@Internal
 public record NamedImage<C>(String image, C contract) {}

@@ -11,10 +11,10 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.PrometheusSettings;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.SecretKeys;
 import dev.statefulstack.plan.Toleration;
-import dev.statefulstack.plan.PrometheusSettings;
 import dev.statefulstack.rules.AmountRules;
 import dev.statefulstack.rules.EnvRules;
 import dev.statefulstack.rules.NameRules;
@@ -205,7 +205,11 @@ final class OptionValidator extends ChecksBase {
     private void version(Setting<String> version, String value) {
         KubernetesVersion parsed = KubernetesVersion.parse(value);
         if (parsed == null || parsed.minor() > NEWEST_MINOR) {
-            add(VERSION, version, "'" + value + "' is not a valid Kubernetes version", "use a version such as \"1.28\"");
+            add(
+                    VERSION,
+                    version,
+                    "'" + value + "' is not a valid Kubernetes version",
+                    "use a version such as \"1.28\"");
         } else if (!parsed.isAtLeast(KubernetesVersion.FLOOR)) {
             add(VERSION, version, value + " is older than " + KubernetesVersion.FLOOR, "upgrade the cluster first");
         }
@@ -220,7 +224,11 @@ final class OptionValidator extends ChecksBase {
         Setting<Integer> replicasSetting = options.setting(CommonOptions.REPLICAS);
         Setting<Integer> firstSetting = options.setting(CommonOptions.FIRST_ORDINAL);
         if (replicasSetting != null && (replicas < 1 || replicas > Identity.MAX_REPLICAS)) {
-            add(REPLICAS, replicasSetting, "the replica count is " + replicas, "use a number from 1 to " + Identity.MAX_REPLICAS);
+            add(
+                    REPLICAS,
+                    replicasSetting,
+                    "the replica count is " + replicas,
+                    "use a number from 1 to " + Identity.MAX_REPLICAS);
         } else if (firstSetting != null && (first < 0 || first > Integer.MAX_VALUE - replicas)) {
             add(
                     ORDINAL,
@@ -278,7 +286,11 @@ final class OptionValidator extends ChecksBase {
                 add(EnvRules.NAME, env, "'" + value.name() + "' is not a valid name for an environment variable", fix);
             }
             if (value.source() instanceof Env.Text text && text.text().indexOf('\0') >= 0) {
-                add(TEXT, env, "the value contains a NUL character", "remove it: environment variables cannot contain one");
+                add(
+                        TEXT,
+                        env,
+                        "the value contains a NUL character",
+                        "remove it: environment variables cannot contain one");
             }
             if (value.source() instanceof Env.Text text && EnvRules.isPassword(value.name(), text.text())) {
                 add(
@@ -317,7 +329,8 @@ final class OptionValidator extends ChecksBase {
                     EnvRules.ZONE_LABEL,
                     env,
                     "Kubernetes " + version + " does not label pods with the zone of their node",
-                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL + "\") if the cluster runs that version or later");
+                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL
+                            + "\") if the cluster runs that version or later");
         }
     }
 
@@ -391,7 +404,8 @@ final class OptionValidator extends ChecksBase {
     }
 
     private void placement() {
-        for (Option<String> option : List.of(CommonOptions.SERVICE_ACCOUNT, CommonOptions.PULL_SECRET, CommonOptions.PRIORITY_CLASS)) {
+        for (Option<String> option :
+                List.of(CommonOptions.SERVICE_ACCOUNT, CommonOptions.PULL_SECRET, CommonOptions.PRIORITY_CLASS)) {
             for (Setting<String> name : options.given(option)) {
                 objectName(name, name.get());
             }

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The options of one stack, with the calls that set them. Immutable: each change returns a copy. */
+@Internal
 public final class Options {
     private final String stack;
     private final CallSite creationSite;

@@ -2,9 +2,9 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PrometheusSettings;
 import dev.statefulstack.resources.Images;

@@ -52,12 +52,16 @@ final class ProbeValidator extends ChecksBase {
             add(
                     PROBE_TIMING,
                     setting,
-                    "periodSeconds is " + probe.period() + ", timeoutSeconds is " + probe.timeout() + ", and failureThreshold is "
-                            + probe.failures(),
+                    "periodSeconds is " + probe.period() + ", timeoutSeconds is " + probe.timeout()
+                            + ", and failureThreshold is " + probe.failures(),
                     "use 1 or more for each");
         }
         if (!isComplete(probe.action())) {
-            add(PROBE_INCOMPLETE, setting, "an argument of the probe is null or empty", "pass its port, path or command");
+            add(
+                    PROBE_INCOMPLETE,
+                    setting,
+                    "an argument of the probe is null or empty",
+                    "pass its port, path or command");
             return;
         }
         String port = portOf(probe);
@@ -84,8 +88,7 @@ final class ProbeValidator extends ChecksBase {
                                 PROBE_REFERENCE,
                                 setting,
                                 "the command contains $(" + reference + ")",
-                                "read the variable in a shell: Probe.exec(\"sh\", \"-c\", \"... $" + reference
-                                        + "\")");
+                                "read the variable in a shell: Probe.exec(\"sh\", \"-c\", \"... $" + reference + "\")");
                     }
                 }
             }

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Container;
 import dev.statefulstack.plan.Env;
@@ -23,6 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the parts of a plan from the options of {@link ProcessBase}. */
+@Internal
 public final class ProcessPlanner {
     private static final String CONFIG = "config";
 

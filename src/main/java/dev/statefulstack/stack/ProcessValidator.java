@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Container;
@@ -25,6 +26,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the options of {@link ProcessBase}. */
+@Internal
 public final class ProcessValidator extends ChecksBase {
     private static final Rule IMAGE =
             Rule.fatal("image-missing", "without an image there is nothing to run", "statefulstack");
@@ -68,8 +70,8 @@ public final class ProcessValidator extends ChecksBase {
 
     /** Returns the rules that these checks report, and those of the given classes. */
     public static List<Rule> rulesWith(Class<?>... others) {
-        List<Rule> rules =
-                new ArrayList<>(Rule.in(ProcessValidator.class, MountValidator.class, ProbeValidator.class, SizeRules.class));
+        List<Rule> rules = new ArrayList<>(
+                Rule.in(ProcessValidator.class, MountValidator.class, ProbeValidator.class, SizeRules.class));
         rules.addAll(Rule.in(others));
         return rules;
     }

@@ -188,10 +188,12 @@ final class References {
     }
 
     /** Returns the Service with the same name in this environment, preferring the caller's namespace. */
-    private static @Nullable ServiceName intendedService(EnvironmentServices environment, Links stack, ServiceName service) {
+    private static @Nullable ServiceName intendedService(
+            EnvironmentServices environment, Links stack, ServiceName service) {
         ServiceName near = new ServiceName(service.name(), stack.stack().namespace());
         if (stack.services().contains(near)) {
-            // A reference to the stack's own name in another namespace is intentional: a mirror, or a forwarding collector.
+            // A reference to the stack's own name in another namespace is intentional: a mirror, or a forwarding
+            // collector.
             return null;
         }
         List<ServiceName> called = environment.withName(service.name());

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -10,6 +11,7 @@ import dev.statefulstack.rules.NameRules;
 import java.util.List;
 
 /** Validates that a stack matches the Helm release that it takes over. */
+@Internal
 public final class ReleaseValidator extends ChecksBase {
     /** Reported by systems whose options would create pods that the release does not have. */
     public static final Rule OTHER_PODS = Rule.fatal(

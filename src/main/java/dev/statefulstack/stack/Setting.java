@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Env;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> type of the value
  */
+@Internal
 public final class Setting<T> {
     /** Findings truncate an argument after this many characters. */
     private static final int LONGEST = 100;

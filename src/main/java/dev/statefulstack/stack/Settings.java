@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Document;
@@ -15,14 +16,14 @@ import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.PrometheusSettings;
+import dev.statefulstack.plan.Rbac;
 import dev.statefulstack.plan.Registries;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Rbac;
 import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.TargetCluster;
-import dev.statefulstack.plan.PrometheusSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A typed view of a stack's options, with defaults applied, for planners and checks. */
+@Internal
 public final class Settings {
     private final Options options;
 
@@ -136,7 +138,8 @@ public final class Settings {
     /** Returns the volumeClaimTemplate for the members' data. */
     public Storage.Claim claim(String name, String mountPath) {
         CommonOptions.Disk disk = options.get(CommonOptions.STORAGE);
-        String storageClass = disk.storageClass() == null ? options.find(CommonOptions.STORAGE_CLASS) : disk.storageClass();
+        String storageClass =
+                disk.storageClass() == null ? options.find(CommonOptions.STORAGE_CLASS) : disk.storageClass();
         return new Storage.Claim(name, mountPath, disk.size(), storageClass);
     }
 
@@ -172,7 +175,9 @@ public final class Settings {
                 options.find(CommonOptions.PRIORITY_CLASS),
                 Rbac.NONE);
         Plan.Protection protection = new Plan.Protection(
-                options.get(CommonOptions.BUDGET), options.get(CommonOptions.NETWORK_POLICY), options.values(CommonOptions.CLIENTS));
+                options.get(CommonOptions.BUDGET),
+                options.get(CommonOptions.NETWORK_POLICY),
+                options.values(CommonOptions.CLIENTS));
         return new Plan(target(), labels, placement, protection, parts);
     }
 

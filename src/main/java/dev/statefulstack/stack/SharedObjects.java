@@ -85,8 +85,9 @@ final class SharedObjects {
                     guest + " writes " + first.stack().name()
                             + (more == 0 ? "" : " and " + Counts.of(more, "other stack"))
                             + " into the namespace " + namespace + ", and so does " + owner,
-                    "move the stacks of " + guest + " to a separate namespace; if the environments are different clusters,"
-                            + " .allow(\"" + SHARED.id() + "\", reason) on these stacks"));
+                    "move the stacks of " + guest
+                            + " to a separate namespace; if the environments are different clusters," + " .allow(\""
+                            + SHARED.id() + "\", reason) on these stacks"));
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.change.SystemComparison;
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Client;
@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 // IgnoreResultOfCallInspection), and Error Prone accepts any CheckReturnValue. This one works in both.
 @CheckReturnValue
 public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
-    static final Rule NO_CLIENTS =
-            Rule.fatal("client-view-without-port", "a client view needs a port that clients can connect to", "statefulstack");
+    static final Rule NO_CLIENTS = Rule.fatal(
+            "client-view-without-port", "a client view needs a port that clients can connect to", "statefulstack");
 
     private final Options options;
 
@@ -63,7 +63,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Returns the options of a new stack that has no default image and no default volume. */
     protected static Options options(String name, String cpu, String memory) {
-        return Options.named(name).orElse(CommonOptions.CPU, new CommonOptions.Cpu(cpu, null)).orElse(CommonOptions.MEMORY, memory);
+        return Options.named(name)
+                .orElse(CommonOptions.CPU, new CommonOptions.Cpu(cpu, null))
+                .orElse(CommonOptions.MEMORY, memory);
     }
 
     // ---- implemented by each system
@@ -213,7 +215,10 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     /** Sets the CPU request and the CPU limit of each pod. */
     public S cpu(String request, String limit) {
         return record(
-                CommonOptions.CPU, request == null || limit == null ? null : new CommonOptions.Cpu(request, limit), request, limit);
+                CommonOptions.CPU,
+                request == null || limit == null ? null : new CommonOptions.Cpu(request, limit),
+                request,
+                limit);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.rules.DuplicateObjects;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Collects stacks with their source locations, and validates them together. */
+@Internal
 public final class StackGroup {
     /**
      * A stack without errors.
@@ -28,7 +30,8 @@ public final class StackGroup {
 
         /** Returns the source location that created or added the stack. It is an object, because a {@link Document} formats it lazily. */
         public Object origin() {
-            return stack instanceof StackBase<?> ours && ours.options().creationSite().isKnown()
+            return stack instanceof StackBase<?> ours
+                            && ours.options().creationSite().isKnown()
                     ? ours.options().creationSite()
                     : line;
         }

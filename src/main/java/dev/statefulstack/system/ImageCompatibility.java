@@ -1,5 +1,6 @@
 package dev.statefulstack.system;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Documents;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.ImageChangeRules;
@@ -11,9 +12,9 @@ import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Workload;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Checks a new image against the existing volumes and settings, for all systems: a different server gets the volumes, or a new
  * version rejects the old settings. The latter are the lint findings that the new manifests have and the old ones do not.
  */
+@Internal
 public final class ImageCompatibility implements SystemComparison {
     private final List<SystemSpec> systems;
 

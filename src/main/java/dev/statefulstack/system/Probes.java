@@ -1,11 +1,13 @@
 package dev.statefulstack.system;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Server;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Builds lint rules for probes that use an unsuitable endpoint or command. */
+@Internal
 public final class Probes {
     public static final String READINESS = "readinessProbe";
     public static final String LIVENESS = "livenessProbe";
@@ -33,7 +35,9 @@ public final class Probes {
                 rule,
                 server -> server.replicas() < 2 || server.set().isParallel() || !servers.test(server)
                         ? ""
-                        : matches(server, READINESS, words) ? READINESS : matches(server, STARTUP, words) ? STARTUP : "",
+                        : matches(server, READINESS, words)
+                                ? READINESS
+                                : matches(server, STARTUP, words) ? STARTUP : "",
                 "pods start one at a time, but the probe waits for a leader, whose election needs several pods",
                 "set podManagementPolicy: Parallel; the field is immutable, so this needs a new StatefulSet");
     }

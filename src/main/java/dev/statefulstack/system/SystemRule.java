@@ -1,5 +1,6 @@
 package dev.statefulstack.system;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.manifest.Server;
 import java.util.function.Function;
@@ -11,6 +12,7 @@ import java.util.function.Function;
  * @param what the problem
  * @param fix what to write instead
  */
+@Internal
 public record SystemRule(Rule rule, Function<Server, String> place, String what, String fix) {
     void check(Server server) {
         String part = place.apply(server);

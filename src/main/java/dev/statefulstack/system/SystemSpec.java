@@ -1,10 +1,11 @@
 package dev.statefulstack.system;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Credential;
 import dev.statefulstack.change.Diagnostics;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Fact;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.change.Recovery;
@@ -16,8 +17,8 @@ import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Inventory;
+import dev.statefulstack.manifest.ManifestCheck;
 import dev.statefulstack.manifest.Server;
 import dev.statefulstack.manifest.ServerFacts;
 import dev.statefulstack.manifest.Workload;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every call returns a changed copy.
  */
+@Internal
 public final class SystemSpec implements ServerFacts {
     /** The steps that a system needs around a change, such as scaling or an upgrade. */
     @FunctionalInterface
@@ -352,8 +354,8 @@ public final class SystemSpec implements ServerFacts {
      * @param production the options for the production environment
      */
     public SystemSpec projectDefaults(String staging, String... production) {
-        return with(copy ->
-                copy.projectDefaults = new ProjectDefaults(staging.isEmpty() ? List.of() : List.of(staging), List.of(production)));
+        return with(copy -> copy.projectDefaults =
+                new ProjectDefaults(staging.isEmpty() ? List.of() : List.of(staging), List.of(production)));
     }
 
     // ---- rules
@@ -490,7 +492,9 @@ public final class SystemSpec implements ServerFacts {
         return new ManifestCheck() {
             @Override
             public List<Rule> rules() {
-                return customCheck == null ? rules.stream().map(SystemRule::rule).toList() : customCheck.rules();
+                return customCheck == null
+                        ? rules.stream().map(SystemRule::rule).toList()
+                        : customCheck.rules();
             }
 
             @Override
@@ -551,7 +555,8 @@ public final class SystemSpec implements ServerFacts {
                         if (standalone != null
                                 && standalone.isScaledOut(
                                         set, versions.after().in(set.after().namespace()))) {
-                            return new ScaleContract(Effect.AT_RISK, Standalone.RULE, "", Remedy.fix(standalone.instead()));
+                            return new ScaleContract(
+                                    Effect.AT_RISK, Standalone.RULE, "", Remedy.fix(standalone.instead()));
                         }
                         boolean more = set.after().replicas() > set.before().replicas();
                         Remedy remedy = (more ? scaleUp : scaleDown).of(set);

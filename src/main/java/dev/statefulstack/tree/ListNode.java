@@ -1,8 +1,10 @@
 package dev.statefulstack.tree;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
 /** Values in order. */
+@Internal
 public record ListNode(List<Node> items, Position position) implements Node {
     public ListNode {
         items = List.copyOf(items);

@@ -1,10 +1,12 @@
 package dev.statefulstack.tree;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and values in the order in which they are written. Keys are unique. */
+@Internal
 public record MapNode(List<Entry> entries, Position position) implements Node {
     /** One key with its value. The key is a scalar, so that it has its own position. */
     public record Entry(ScalarNode key, Node value) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.tree;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Objects;
 
 /**
@@ -11,6 +12,7 @@ import java.util.Objects;
  *     the key {@code true}; otherwise the same as the text
  * @param indent the column at which the lines of a literal block ({@code |}) begin; 0 for all other scalars
  */
+@Internal
 public record ScalarNode(Kind kind, String text, Position position, String spelling, int indent) implements Node {
     /** The scalar types of JSON, as Kubernetes distinguishes them. */
     public enum Kind {

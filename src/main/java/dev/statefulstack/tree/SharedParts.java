@@ -1,5 +1,6 @@
 package dev.statefulstack.tree;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Shares equal subtrees between two trees. The manifests of many stacks differ in little but names, so thousands of them fit
  * in memory if each is deduplicated against an earlier one.
  */
+@Internal
 public final class SharedParts {
     private SharedParts() {}
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The system spec of Valkey and Redis with the official images. */
+@Internal
 public final class Valkey {
     /** The variables of Bitnami's images that configure authentication, TLS and replication. */
     private static final Pattern BITNAMI_VARIABLES = Pattern.compile(
@@ -103,11 +105,13 @@ public final class Valkey {
                                                 + " sleep infinity, and run redis-check-aof --fix: it discards everything after the damage",
                                         "redis-cli",
                                         "role")
-                                .destructive("Or, as {copy} has the data: delete {pod} and its PVC, and it does a full resync"))
+                                .destructive(
+                                        "Or, as {copy} has the data: delete {pod} and its PVC, and it does a full resync"))
                 .projectDefaults("", ".memory(\"4Gi\")")
                 .scaleDown(Valkey::shrink)
                 .upgrading(Valkey::upgrade)
-                .downgrading(set -> Remedy.fix("keep the version: an older server cannot read the files of a newer one"))
+                .downgrading(
+                        set -> Remedy.fix("keep the version: an older server cannot read the files of a newer one"))
                 .rules(IGNORED, CLUSTER_MODE, SECOND_PRIMARY);
     }
 

@@ -42,9 +42,12 @@ final class ValkeyCredentials {
         return List.of(
                 Credential.of("password", Read.START)
                         .variables(variables.toString())
-                    .generated(Format.PASSWORD)
+                        .generated(Format.PASSWORD)
                         .shared(),
-                Credential.of("certificate", read).files(certificate).how(how).certificateFor(ValkeyStack::certificateNames),
+                Credential.of("certificate", read)
+                        .files(certificate)
+                        .how(how)
+                        .certificateFor(ValkeyStack::certificateNames),
                 Credential.of("CA", read)
                         .files(files(container, "--tls-ca-cert-file", ValkeyFiles.CA_FILE))
                         .how(how)

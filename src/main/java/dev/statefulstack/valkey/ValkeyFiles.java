@@ -186,7 +186,8 @@ final class ValkeyFiles {
             lines.put("repl-diskless-sync-delay", "0");
         }
         if (hasDisk && settings.replicas() > 2) {
-            // A primary that is partitioned from all replicas rejects writes after five seconds, because they would be lost.
+            // A primary that is partitioned from all replicas rejects writes after five seconds, because they would be
+            // lost.
             lines.put("min-replicas-to-write", "1");
             lines.put("min-replicas-max-lag", "5");
         }

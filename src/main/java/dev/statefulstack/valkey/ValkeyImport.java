@@ -5,6 +5,7 @@ import dev.statefulstack.adopt.CommonOptions;
 import dev.statefulstack.adopt.ImportBase;
 import dev.statefulstack.adopt.Input;
 import dev.statefulstack.adopt.Member;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.manifest.Document;
 import dev.statefulstack.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Translates existing Valkey or Redis manifests into the stack's options. Bitnami's charts assign roles differently, so they are
  * migrated by replicating their data to a new cluster.
  */
+@Internal
 public final class ValkeyImport extends ImportBase<ValkeyStack> {
     public ValkeyImport() {
         super(Valkey.SPEC, ValkeyStack::named, (stack, release) -> stack, "");
@@ -57,12 +59,12 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
         companionImage(input.inNamespaceOf(main.set(), "Deployment", name + "-proxy"), "proxy", calls);
         input.replaceRelease(main.set(), main.label("instance"));
         if (main.isBitnami()) {
-            calls.note(
-                    "the data: the new cluster replicates it. See \"Valkey and Redis\" in the migration guide");
+            calls.note("the data: the new cluster replicates it. See \"Valkey and Redis\" in the migration guide");
             calls.note("the commands that the chart disables, FLUSHALL and FLUSHDB: call"
                     + " .config(\"rename-command\", \"FLUSHALL \\\"\\\"\") for each");
             calls.note("lines of commonConfiguration: add each with .config(key, value)");
-            calls.note("a Service for the primary: call .proxy(\"haproxy:3.2\") for clients that do not support Sentinel");
+            calls.note(
+                    "a Service for the primary: call .proxy(\"haproxy:3.2\") for clients that do not support Sentinel");
             if (Nodes.named(main.set().containers(), "metrics") != null) {
                 calls.note("metrics: call .metrics(\"oliver006/redis_exporter:v1.80.0\")");
             }

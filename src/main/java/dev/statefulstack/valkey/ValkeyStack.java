@@ -1,6 +1,5 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.plan.Dns;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -9,15 +8,16 @@ import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ClientNeeds;
+import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.MemberList;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.rules.SettingRules;
@@ -68,7 +68,8 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> {
 
     /** Creates a Valkey stack named {@code name}, which is also the name of its StatefulSet and Sentinel's master name. */
     public static ValkeyStack named(String name) {
-        return new ValkeyStack(Valkey.SPEC, options(name, Valkey.VALKEY_RELEASES.defaultImage(), "10Gi", "500m", "1Gi"));
+        return new ValkeyStack(
+                Valkey.SPEC, options(name, Valkey.VALKEY_RELEASES.defaultImage(), "10Gi", "500m", "1Gi"));
     }
 
     /** Creates the same stack with the Redis image. Labels, ports and files are named after Redis. */

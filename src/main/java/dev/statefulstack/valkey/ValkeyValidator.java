@@ -24,8 +24,10 @@ final class ValkeyValidator extends ChecksBase {
                     + " moved manually",
             "Valkey documentation: cluster tutorial");
 
-    private static final Rule IMAGE =
-            Rule.error("valkey-helper-image-unfit", "the pod's command and configuration are specific to that program", "statefulstack");
+    private static final Rule IMAGE = Rule.error(
+            "valkey-helper-image-unfit",
+            "the pod's command and configuration are specific to that program",
+            "statefulstack");
     private static final Rule TWO = Rule.warning(
             "valkey-two-servers",
             "in a network partition, the old primary keeps accepting writes, and all of them are lost",
@@ -85,7 +87,11 @@ final class ValkeyValidator extends ChecksBase {
     private void line(Setting<KeyValue> line) {
         String key = line.get().key();
         if (!key.matches("[a-z0-9._-]+") || line.get().value().indexOf('\n') >= 0) {
-            add(LINE, line, "it is not a key with a value on one line", "write a directive such as \"maxclients\", \"2000\"");
+            add(
+                    LINE,
+                    line,
+                    "it is not a key with a value on one line",
+                    "write a directive such as \"maxclients\", \"2000\"");
         } else if (key.startsWith("cluster-")) {
             add(CLUSTER, line, "the line is for cluster mode", "remove it; for more memory, use several stacks");
         } else if (key.matches("requirepass|masterauth|primaryauth")) {

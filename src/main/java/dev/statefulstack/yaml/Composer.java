@@ -122,7 +122,9 @@ final class Composer {
             throw failure(
                     YamlProblem.Kind.SYNTAX,
                     position,
-                    anchor == null ? "there is no anchor &" + name : "the anchor &" + name + " contains an alias of itself",
+                    anchor == null
+                            ? "there is no anchor &" + name
+                            : "the anchor &" + name + " contains an alias of itself",
                     "replace the alias with its value");
         }
         limits.addAliased(anchor.weight(), position);

@@ -1,11 +1,13 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes maps, lists, strings, numbers, booleans and null as JSON. */
+@Internal
 public final class Json {
     private final StringBuilder out = new StringBuilder();
 

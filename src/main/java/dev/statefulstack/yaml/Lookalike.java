@@ -1,11 +1,13 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.Locale;
 
 /**
  * Characters that look like a space or are invisible, and are often pasted from web pages and chats. Kubernetes' parser
  * treats them as ordinary characters.
  */
+@Internal
 public final class Lookalike {
     public static final String FIX = "type a space in its place";
 

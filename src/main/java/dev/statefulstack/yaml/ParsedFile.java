@@ -1,8 +1,10 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
 /** The result of parsing one file: the documents that could be parsed, and all YAML problems. */
+@Internal
 public record ParsedFile(List<YamlDocument> documents, List<YamlProblem> problems) {
     public ParsedFile {
         documents = List.copyOf(documents);

@@ -1,5 +1,6 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.files.FileNames;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and reads files: those that are named, those in folders, and those that a pattern matches. */
+@Internal
 public final class Sources {
     /** Deeper folders are skipped. */
     private static final int DEPTH = 64;

@@ -1,5 +1,6 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * to version 1.32 reads a file that begins with a brace as JSON only, to its end (apimachinery 0.32
  * pkg/util/yaml/decoder.go, YAMLOrJSONDecoder).
  */
+@Internal
 public final class StrictJson {
     /** What may come next. */
     private enum Next {

@@ -73,7 +73,10 @@ final class SyntaxErrors {
         if (left.find()) {
             if (left.group("conflict") != null) {
                 return problem(
-                        chunk, left.start(), "this is an unresolved merge conflict", "keep one side, and remove the conflict markers");
+                        chunk,
+                        left.start(),
+                        "this is an unresolved merge conflict",
+                        "keep one side, and remove the conflict markers");
             }
             return left.group("fence") != null
                     ? problem(chunk, left.start(), "this is a Markdown fence, not YAML", "remove the line")

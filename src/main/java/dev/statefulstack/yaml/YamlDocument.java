@@ -1,5 +1,6 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.MapNode;
 
 /**
@@ -8,4 +9,5 @@ import dev.statefulstack.tree.MapNode;
  * @param template the chart's template that it was rendered from, as Helm writes it into a comment
  *     ({@code # Source: kafka/templates/set.yaml}); empty if there is none
  */
+@Internal
 public record YamlDocument(MapNode root, String template) {}

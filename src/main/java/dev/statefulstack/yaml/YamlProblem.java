@@ -1,5 +1,6 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.Position;
 
 /**
@@ -8,6 +9,7 @@ import dev.statefulstack.tree.Position;
  * @param what the values that were found
  * @param fix what to type instead
  */
+@Internal
 public record YamlProblem(Kind kind, Position position, String what, String fix) {
     public enum Kind {
         /** Invalid YAML, or YAML that Kubernetes' parser rejects. The document is skipped. */

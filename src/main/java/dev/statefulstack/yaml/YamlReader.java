@@ -1,5 +1,6 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.files.FileText;
 import dev.statefulstack.redact.Redactor;
 import dev.statefulstack.tree.MapNode;
@@ -21,6 +22,7 @@ import org.yaml.snakeyaml.error.YAMLException;
  * <p>Invalid input throws nothing: it is returned as {@link YamlProblem}s, together with the documents that could be
  * parsed. Time and memory are bounded for any input.
  */
+@Internal
 public final class YamlReader {
     private static final String SEPARATOR = "---";
 
@@ -260,7 +262,8 @@ public final class YamlReader {
             if (root instanceof MapNode map) {
                 documents.add(new YamlDocument(map, chunk.template()));
             } else if (root != null && !isNull(root)) {
-                YamlProblem accident = SyntaxErrors.accident(chunk, root.position().line() - chunk.line());
+                YamlProblem accident =
+                        SyntaxErrors.accident(chunk, root.position().line() - chunk.line());
                 return accident != null
                         ? accident
                         : new YamlProblem(
@@ -285,7 +288,10 @@ public final class YamlReader {
                     "write \\xNN, \\uNNNN or \\UNNNNNNNN, or double the backslash");
         } catch (YAMLException e) {
             return new YamlProblem(
-                    YamlProblem.Kind.SYNTAX, chunk.position(0, 0), String.valueOf(e.getMessage()), SyntaxErrors.GENERIC_FIX);
+                    YamlProblem.Kind.SYNTAX,
+                    chunk.position(0, 0),
+                    String.valueOf(e.getMessage()),
+                    SyntaxErrors.GENERIC_FIX);
         }
     }
 

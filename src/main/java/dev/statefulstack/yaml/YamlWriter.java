@@ -1,5 +1,6 @@
 package dev.statefulstack.yaml;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -12,6 +13,7 @@ import java.util.List;
  * <p>Block style, two spaces per level, dashes under their key, no folding. How a string is written is decided by
  * {@link Scalars}. A library's emitter would do the layout as well, but it costs more than all the rest of a warm run.
  */
+@Internal
 public final class YamlWriter {
     /** The line between two documents. */
     public static final String SEPARATOR = "---\n";

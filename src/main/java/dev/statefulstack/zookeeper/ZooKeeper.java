@@ -1,8 +1,9 @@
 package dev.statefulstack.zookeeper;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Actions;
-import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Fact;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.LogMessage;
 import dev.statefulstack.change.Remedy;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The system description of ZooKeeper, for the Docker official image. */
+@Internal
 public final class ZooKeeper {
     private static final String LOG = "ZOO_DATA_LOG_DIR";
     private static final String EXTRA = "ZOO_CFG_EXTRA";
@@ -30,7 +32,8 @@ public final class ZooKeeper {
             // Tested on ZooKeeper 3.9.4: 1 -> 3 lost all data, 1 -> 2 -> 3 kept it.
             .scaleUp(ZooKeeper::scale)
             .scaleDown(ZooKeeper::scale)
-            // zookeeper.apache.org, news: the end of life of 3.5, 3.6 and 3.7. A downgrade needs no steps: 3.8.4 reads the
+            // zookeeper.apache.org, news: the end of life of 3.5, 3.6 and 3.7. A downgrade needs no steps: 3.8.4 reads
+            // the
             // data of 3.9.4 (tested).
             .upgrading(ZooKeeper::upgrade)
             .health(ZooKeeper::health)
@@ -41,7 +44,8 @@ public final class ZooKeeper {
             .voters(new ServerFacts.Voters(
                     List.of(
                             ServerFacts.ListedIn.of("ZOO_SERVERS"),
-                            // Confluent's image separates servers with a semicolon, which others put before the client port.
+                            // Confluent's image separates servers with a semicolon, which others put before the client
+                            // port.
                             new ServerFacts.ListedIn("ZOOKEEPER_SERVERS", "; ")),
                     List.of("zookeeper", "cp-zookeeper"),
                     false))
@@ -60,7 +64,8 @@ public final class ZooKeeper {
                                             + " upgrade from 3.4: start once with JVMFLAGS=-Dzookeeper.snapshot.trust.empty=true",
                                     "zkServer.sh",
                                     "status")
-                            .destructive("{copy} has the data: delete {pod} and its PVCs, and it syncs from the leader"))
+                            .destructive(
+                                    "{copy} has the data: delete {pod} and its PVCs, and it syncs from the leader"))
             .replicated(set -> true)
             // apache/zookeeper Learner.registerWithLeader.
             .logMessages(LogMessage.of(

@@ -1,8 +1,10 @@
 package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.adopt.ImportBase;
+import dev.statefulstack.annotation.Internal;
 
 /** Translates existing ZooKeeper manifests into stack options, for {@code import}. */
+@Internal
 public final class ZooKeeperImport extends ImportBase<ZooKeeperStack> {
     /** Source of the variables: 31z4/zookeeper-docker 3.9.4/Dockerfile, apache/zookeeper bin/zkEnv.sh. */
     public ZooKeeperImport() {

@@ -17,9 +17,12 @@ import org.junit.jupiter.api.Test;
 
 /** The steps of real plans, against scripted answers of kubectl and the servers. */
 class ActionRunnerTest {
-    private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("shop").bootstrapped();
-    private static final String FOUR = ETCD.replicas(4).allow("quorum-even", "a test").yaml();
-    private static final KafkaStack KAFKA = StatefulStack.kafka("kafka").namespace("shop").replicas(3);
+    private static final EtcdStack ETCD =
+            StatefulStack.etcd("etcd").namespace("shop").bootstrapped();
+    private static final String FOUR =
+            ETCD.replicas(4).allow("quorum-even", "a test").yaml();
+    private static final KafkaStack KAFKA =
+            StatefulStack.kafka("kafka").namespace("shop").replicas(3);
 
     private final FakeCluster cluster = new FakeCluster();
 
@@ -95,8 +98,11 @@ class ActionRunnerTest {
 
     @Test
     void shardsHaveLeftBeforeTheirMemberDoes() {
-        ElasticsearchStack search =
-                StatefulStack.elasticsearch("es").namespace("shop").insecure().initialReplicas(3).bootstrapped();
+        ElasticsearchStack search = StatefulStack.elasticsearch("es")
+                .namespace("shop")
+                .insecure()
+                .initialReplicas(3)
+                .bootstrapped();
         String table = "shards disk.indices node node.role\n     4 1kb es-0 dm\n     %d 1kb es-3 dm\n";
         cluster.answers("_cat/allocation", ok(table.formatted(10)), ok(table.formatted(1)), ok(table.formatted(0)));
         run(search.replicas(4).yaml(), search.replicas(3).yaml(), "_cat/allocation");
@@ -126,7 +132,8 @@ class ActionRunnerTest {
     void aStatefulSetThatIsAlreadyDeletedIsNoError() {
         run(ETCD.storage("10Gi").yaml(), ETCD.storage("20Gi").yaml(), "--cascade=orphan");
         assertThat(cluster.calls)
-                .startsWith("--namespace=shop delete statefulset etcd --cascade=orphan --ignore-not-found", "apply -f -");
+                .startsWith(
+                        "--namespace=shop delete statefulset etcd --cascade=orphan --ignore-not-found", "apply -f -");
         assertThat(cluster.inputs.get(1)).contains("storage: 20Gi");
     }
 
@@ -144,7 +151,9 @@ class ActionRunnerTest {
                 .mapToObj(i -> i < 200 ? error("error: timed out") : ok(""))
                 .toArray(Kube.Result[]::new);
         cluster.answers("rollout status", waits)
-                .answers(" get ", IntStream.range(0, 200).mapToObj(i -> status(50, i / 4)).toArray(Kube.Result[]::new));
+                .answers(
+                        " get ",
+                        IntStream.range(0, 200).mapToObj(i -> status(50, i / 4)).toArray(Kube.Result[]::new));
         run(ETCD.yaml(), ETCD.cpu("2").yaml(), "rollout status");
         assertThat(cluster.now()).isEqualTo(Duration.ofMinutes(10));
     }

@@ -20,7 +20,8 @@ class GitOpsTest {
             labels: {app.kubernetes.io/instance: x}                                                     | null
             """)
     void manager(String metadata, String tool) {
-        Document object = Snapshot.ofText("live", "{apiVersion: v1, kind: Service, metadata: {name: a, " + metadata + "}}")
+        Document object = Snapshot.ofText(
+                        "live", "{apiVersion: v1, kind: Service, metadata: {name: a, " + metadata + "}}")
                 .documents()
                 .get(0);
         assertThat(String.valueOf(GitOps.manager(object))).isEqualTo(tool);

@@ -11,8 +11,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An unhealthy system blocks further disruption, but not its own repair. */
 class HealthGateTest {
-    private static final EtcdStack ETCD =
-            StatefulStack.etcd("etcd").namespace("shop").bootstrapped().memory("1Gi").storage("10Gi");
+    private static final EtcdStack ETCD = StatefulStack.etcd("etcd")
+            .namespace("shop")
+            .bootstrapped()
+            .memory("1Gi")
+            .storage("10Gi");
 
     /** @param pods by ordinal: R is ready, x is not, and X is not ready at the revision of an unfinished rollout */
     @ParameterizedTest
@@ -43,8 +46,9 @@ class HealthGateTest {
             default -> ETCD;
         };
         Plans plan = Plans.between(old, now.yaml());
-        FakeCluster cluster =
-                new FakeCluster().answers("statefulset/etcd", ok(set(old, pods))).answers(" pods ", ok(pods(pods)));
+        FakeCluster cluster = new FakeCluster()
+                .answers("statefulset/etcd", ok(set(old, pods)))
+                .answers(" pods ", ok(pods(pods)));
         Options options = new Options(Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false);
         HealthGate gate = new HealthGate(cluster, cluster.waiter, cluster.log, options);
 
@@ -77,7 +81,8 @@ class HealthGateTest {
     private static String pods(String states) {
         StringBuilder yaml = new StringBuilder();
         for (int i = 0; i < states.length(); i++) {
-            yaml.append("""
+            yaml.append(
+                    """
                     ---
                     {apiVersion: v1, kind: Pod, metadata: {name: etcd-%d, labels: {controller-revision-hash: %s}},
                      status: {conditions: [{type: Ready, status: "%s"}]}}

@@ -30,7 +30,10 @@ class LockTest {
         lock.acquire("shop", cluster.log);
         assertThat(cluster.now()).isEqualTo(Lock.DURATION);
         assertThat(cluster.calls).endsWith("--namespace=shop replace -f -");
-        assertThat(cluster.inputs).last().asString().contains("\"resourceVersion\": \"7\"", "\"holderIdentity\": \"me\"");
+        assertThat(cluster.inputs)
+                .last()
+                .asString()
+                .contains("\"resourceVersion\": \"7\"", "\"holderIdentity\": \"me\"");
     }
 
     @Test

@@ -17,9 +17,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What {@code --yes} covers, and where a procedure resumes. */
 class ScheduleTest {
-    private static final KafkaStack KAFKA = StatefulStack.kafka("kafka").namespace("shop").replicas(3);
-    private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("shop").bootstrapped();
-    private static final RabbitMqStack RABBIT = StatefulStack.rabbitmq("mq").namespace("shop").replicas(3);
+    private static final KafkaStack KAFKA =
+            StatefulStack.kafka("kafka").namespace("shop").replicas(3);
+    private static final EtcdStack ETCD =
+            StatefulStack.etcd("etcd").namespace("shop").bootstrapped();
+    private static final RabbitMqStack RABBIT =
+            StatefulStack.rabbitmq("mq").namespace("shop").replicas(3);
     private static final CassandraStack CASSANDRA =
             StatefulStack.cassandra("ring").namespace("shop").initialReplicas(3).replicas(3);
 
@@ -28,8 +31,16 @@ class ScheduleTest {
         String oldKafka = KAFKA.image("apache/kafka:4.3.1").yaml();
         String oldRabbit = RABBIT.image("rabbitmq:4.2.9-management").yaml();
         return Stream.of(
-                arguments("patch pvc", ETCD.storage("10Gi").yaml(), ETCD.storage("20Gi").yaml(), ""),
-                arguments("--cascade=orphan", ETCD.storage("10Gi").yaml(), ETCD.storage("20Gi").yaml(), ""),
+                arguments(
+                        "patch pvc",
+                        ETCD.storage("10Gi").yaml(),
+                        ETCD.storage("20Gi").yaml(),
+                        ""),
+                arguments(
+                        "--cascade=orphan",
+                        ETCD.storage("10Gi").yaml(),
+                        ETCD.storage("20Gi").yaml(),
+                        ""),
                 arguments("decommission", CASSANDRA.replicas(4).yaml(), CASSANDRA.yaml(), ""),
                 arguments("delete pvc", CASSANDRA.replicas(4).yaml(), CASSANDRA.yaml(), "--delete-data"),
                 arguments("apply -f", deleting.replace("replicas: 3", "replicas: 4"), deleting, "--delete-data"),
@@ -84,6 +95,8 @@ class ScheduleTest {
     void theDigestSaysNothingAboutTheValuesOfSecrets() {
         String secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {password: one}\n";
         assertThat(Plans.between(secret, secret).target().digest())
-                .isEqualTo(Plans.between(secret, secret.replace("one", "two")).target().digest());
+                .isEqualTo(Plans.between(secret, secret.replace("one", "two"))
+                        .target()
+                        .digest());
     }
 }

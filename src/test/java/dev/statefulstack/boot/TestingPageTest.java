@@ -73,14 +73,12 @@ class TestingPageTest {
             if (parts.length == 1) {
                 continue;
             }
-            assertThat(Arrays.stream(test.getDeclaredMethods()))
-                    .as(name)
-                    .anySatisfy(method -> {
-                        assertThat(method.getName()).isEqualTo(parts[1]);
-                        assertThat(method.isAnnotationPresent(Test.class)
-                                        || method.isAnnotationPresent(ParameterizedTest.class))
-                                .isTrue();
-                    });
+            assertThat(Arrays.stream(test.getDeclaredMethods())).as(name).anySatisfy(method -> {
+                assertThat(method.getName()).isEqualTo(parts[1]);
+                assertThat(method.isAnnotationPresent(Test.class)
+                                || method.isAnnotationPresent(ParameterizedTest.class))
+                        .isTrue();
+            });
         }
     }
 

@@ -105,7 +105,11 @@ class ClientViewTest {
                 CASSANDRA.config("authenticator", "PasswordAuthenticator").clientView();
         return Stream.of(
                 missing(() -> OPEN.clientView().ca(), "not encrypted", ".clientTls(secret)"),
-                missing(() -> OPEN.clientView().password("a"), "'a'", "has no authentication", ".scram(secret, users...)"),
+                missing(
+                        () -> OPEN.clientView().password("a"),
+                        "'a'",
+                        "has no authentication",
+                        ".scram(secret, users...)"),
                 missing(() -> open.ca(), "not encrypted", ".listener(\"OPEN\", 9095, secret)"),
                 missing(() -> open.password("bob"), "has no authentication", "the port 'kafka'"),
                 missing(() -> KAFKA.clientView().password("oders"), "'oders'", "alice, bob, orders"),

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** A rule that is missing from the catalog could not be looked up. */
 class RuleCatalogTest {
-    private static final String HINT = "rules that no rules() method lists; add their class to the one of their command";
+    private static final String HINT =
+            "rules that no rules() method lists; add their class to the one of their command";
     private static final Pattern DECLARED =
             Pattern.compile("(?:Rule\\.(?:fatal|error|warning|info)|new Rule)\\(\\s*\"([^\"]+)\"\\s*,");
 
@@ -75,7 +76,8 @@ class RuleCatalogTest {
     @Test
     void stacksCanAllowEverySilenceableRuleOfPlan() {
         assertThat(entries)
-                .filteredOn(entry -> entry.isReportedBy(Reporter.PLAN) && entry.canBeSilenced() && !entry.hasAllowOption())
+                .filteredOn(
+                        entry -> entry.isReportedBy(Reporter.PLAN) && entry.canBeSilenced() && !entry.hasAllowOption())
                 .extracting(RuleEntry::id)
                 .isEmpty();
     }

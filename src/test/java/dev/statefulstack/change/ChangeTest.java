@@ -97,7 +97,8 @@ class ChangeTest {
         KubernetesVersion before = new KubernetesVersion(33);
         KubernetesVersion since = new KubernetesVersion(34);
         assertThat(only(Changes.between(old, now, before, before), "sts-rolls").what())
-                .contains("takes startup time plus up to").doesNotContain("minReadySeconds");
+                .contains("takes startup time plus up to")
+                .doesNotContain("minReadySeconds");
         assertThat(only(Changes.between(old, now, since, since), "sts-rolls").what())
                 .contains("startup time plus 90 s (3 x 30 s minReadySeconds)");
     }

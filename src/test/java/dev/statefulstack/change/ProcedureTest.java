@@ -260,7 +260,8 @@ class ProcedureTest {
         String old = Files.readString(row.resolve("old.yaml"));
         String now = Files.readString(row.resolve("new.yaml"));
         assertThat(between(old, now).appliedBy(ARGO_CD).text())
-                .contains("fix: give each StatefulSet a separate sync wave with the annotation argocd.argoproj.io/sync-wave;");
+                .contains(
+                        "fix: give each StatefulSet a separate sync wave with the annotation argocd.argoproj.io/sync-wave;");
         assertThat(between(old, inWaves(now, 1, 1)).appliedBy(ARGO_CD).has(Effect.FAILING))
                 .isTrue();
         assertThat(between(old, inWaves(now, 1, 2)).appliedBy(ARGO_CD).has(Effect.FAILING))
@@ -365,7 +366,9 @@ class ProcedureTest {
                         "kubectl -n production delete role db",
                         "kubectl -n production delete rolebinding db");
         assertThat(change.text())
-                .contains("do not delete it: CronJob production/saver needs it", "do not delete it: no stack replaces it");
+                .contains(
+                        "do not delete it: CronJob production/saver needs it",
+                        "do not delete it: no stack replaces it");
     }
 
     private static String helm(String version, String kind, String name, String rest) {

@@ -39,7 +39,8 @@ class ReportTest {
     @Test
     void theOverviewComesFirstThenTheStepsThenTheDetails() {
         assertThat(moreMemory().text())
-                .startsWith("This change can be applied in 3 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1, spec.template: ")
+                .startsWith(
+                        "This change can be applied in 3 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1, spec.template: ")
                 .containsSubsequence(
                         " [sets-roll-together]\n",
                         "  Rolling restarts: prod/db-dc1-r1 (2 pods), prod/db-dc1-r2 (2 pods), prod/db-dc1-r3 (2 pods)\n",
@@ -67,13 +68,15 @@ class ReportTest {
         assertThat(change.text())
                 .containsOnlyOnce("why: any change to the pod template")
                 .containsOnlyOnce("env[MAX_HEAP_SIZE]")
-                .contains("    the changes listed for StatefulSet prod/db-dc1-r1\n    restart order db-dc1-r3-1, db-dc1-r3-0;");
+                .contains(
+                        "    the changes listed for StatefulSet prod/db-dc1-r1\n    restart order db-dc1-r3-1, db-dc1-r3-0;");
         assertThat(change.json().split("MAX_HEAP_SIZE", -1)).hasSize(4);
     }
 
     @Test
     void differentChangesAreAllPrinted() {
-        CassandraStack other = StatefulStack.cassandra("other").namespace("prod").memory("8Gi");
+        CassandraStack other =
+                StatefulStack.cassandra("other").namespace("prod").memory("8Gi");
         Change change = between(
                 RACKS.yaml() + "---\n" + other.yaml(),
                 RACKS.memory("12Gi").yaml() + "---\n" + other.memory("16Gi").yaml());
@@ -117,7 +120,8 @@ class ReportTest {
     void aFullStopIsDowntimeAndNoRollingRestart() {
         var queue = StatefulStack.rabbitmq("mq").namespace("prod").replicas(3).admin("admin", "mq", "password");
         Change change = between(
-                queue.cookie("old", "cookie").yaml(), queue.cookie("new", "cookie").yaml());
+                queue.cookie("old", "cookie").yaml(),
+                queue.cookie("new", "cookie").yaml());
         assertThat(overview(change))
                 .contains("  Downtime: prod/mq (all pods stop)", "  Stops, restarts or reconfigures members: step ")
                 .doesNotContain("Rolling restarts");

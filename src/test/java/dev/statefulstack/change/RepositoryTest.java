@@ -70,7 +70,8 @@ class RepositoryTest {
     void eachClusterIsComparedWithItself() throws IOException {
         threeClusters();
         assertThat(plan(0))
-                .startsWith("== new/ap, new/eu\nnothing changes\n\n== new/us\nThis change can be applied").contains("\nDetails:\nStatefulSet production/kafka\n")
+                .startsWith("== new/ap, new/eu\nnothing changes\n\n== new/us\nThis change can be applied")
+                .contains("\nDetails:\nStatefulSet production/kafka\n")
                 .contains("kubectl apply -f new/us/kafka.yaml")
                 .endsWith("\n1 rolls 3 pods\n");
         assertThat(plan(0, "--format", "markdown"))
@@ -113,7 +114,8 @@ class RepositoryTest {
         write("old/all.yaml", map.formatted("1"));
         write("new/all.yaml", map.formatted("2"));
         assertThat(plan(0))
-                .startsWith("== new/ap, new/eu, new/us\nThis change").containsOnlyOnce("\nConfigMap production/all")
+                .startsWith("== new/ap, new/eu, new/us\nThis change")
+                .containsOnlyOnce("\nConfigMap production/all")
                 .contains("1 -> 2");
     }
 
@@ -200,6 +202,8 @@ class RepositoryTest {
             write(version + "kafka/namespace.yaml", namespace);
             write(version + "cache/namespace.yaml", namespace);
         }
-        assertThat(plan(0)).contains("\nDetails:\nStatefulSet production/kafka\n").endsWith("\n1 rolls 3 pods\n");
+        assertThat(plan(0))
+                .contains("\nDetails:\nStatefulSet production/kafka\n")
+                .endsWith("\n1 rolls 3 pods\n");
     }
 }

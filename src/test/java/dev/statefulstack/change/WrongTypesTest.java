@@ -108,8 +108,7 @@ class WrongTypesTest {
     @Test
     void aVariableIsCalledSoWithTheWayToFillItIn() {
         assertThat(with("replicas: 3", "replicas: ${REPLICAS}").steps().get(0).title())
-                .contains(
-                        "${REPLICAS} is an unresolved placeholder", "flux envsubst", "envsubst < FILE");
+                .contains("${REPLICAS} is an unresolved placeholder", "flux envsubst", "envsubst < FILE");
         assertThat(with("replicas: 3", "replicas: \"{{ .Values.replicas }}\"")
                         .steps()
                         .get(0)

@@ -125,7 +125,10 @@ class CustomBadInputTest {
                 error(peers(Peers.all("{id}\ud800")), "peer-expression-malformed", "surrogate"),
                 error(peers(Peers.all("{id}").idBase(-1)), "peer-expression-malformed", "start at -1", ".idBase(1)"),
                 error(peers(Peers.first(0, "{id}")), "peer-expression-malformed", "the count 0 selects no members"),
-                error(peers(Peers.member(3, "{id}")), "peer-expression-malformed", "no member 3; the ordinals are 0 to 2"),
+                error(
+                        peers(Peers.member(3, "{id}")),
+                        "peer-expression-malformed",
+                        "no member 3; the ordinals are 0 to 2"),
                 error(
                         peers(Peers.member(0, "{id}")).firstOrdinal(10),
                         "peer-expression-malformed",
@@ -284,7 +287,10 @@ class CustomBadInputTest {
                 error(GOOD.majority().replicas(2), "quorum-too-small", ".replicas(2)", ".replicas(3)"),
                 warning(GOOD.majority().replicas(4), "quorum-even", "4 voting members", ".replicas(5)"),
                 warning(GOOD.majority().startInOrder(), "quorum-started-in-order", ".startInOrder()"),
-                warning(GOOD.majority().liveness(Probe.tcp("app")), "quorum-liveness", "the same as the readiness probe"),
+                warning(
+                        GOOD.majority().liveness(Probe.tcp("app")),
+                        "quorum-liveness",
+                        "the same as the readiness probe"),
                 // what an edit can break
                 error(
                         GOOD.arg("--join=", Peers.all("{host}"))

@@ -31,9 +31,13 @@ class CustomJobsTest {
     @SuppressWarnings("deprecation")
     void theDeprecatedNamesGenerateTheSameJobsAndFindingsQuoteThem() {
         assertThat(STACK.once("a", "true").onceWith("b", "busybox:1.37", "true").yaml())
-                .isEqualTo(STACK.job("a", "true").jobWith("b", "busybox:1.37", "true").yaml());
-        assertThat(STACK.once("a", "false").job("a", "true").yaml()).isEqualTo(STACK.job("a", "true").yaml());
-        assertThat(STACK.once("A", "true").findings()).anyMatch(finding -> finding.where().contains(".once(\"A\""));
+                .isEqualTo(STACK.job("a", "true")
+                        .jobWith("b", "busybox:1.37", "true")
+                        .yaml());
+        assertThat(STACK.once("a", "false").job("a", "true").yaml())
+                .isEqualTo(STACK.job("a", "true").yaml());
+        assertThat(STACK.once("A", "true").findings())
+                .anyMatch(finding -> finding.where().contains(".once(\"A\""));
     }
 
     @Test

@@ -272,7 +272,8 @@ class AskServersTest {
                         "--timeout=10"));
         assertThat(result.err()).isEmpty();
         assertThat(result.out())
-                .contains("cause: pod etcd-0: hostname: the pod's hostname is etcd-0.other.production.svc.cluster.local")
+                .contains(
+                        "cause: pod etcd-0: hostname: the pod's hostname is etcd-0.other.production.svc.cluster.local")
                 .contains("asked: 4 commands in running pods; answers: 1\n")
                 .contains("no answer: pod etcd-0: exec: \"getent\": executable file not found in $PATH")
                 .contains("no answer: pod etcd-0: kubectl timed out after 10 seconds");

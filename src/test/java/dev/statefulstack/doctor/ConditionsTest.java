@@ -106,7 +106,8 @@ class ConditionsTest {
     @Test
     void outdatedEventsAreNoCause() {
         String deleted = failedCreate("create Pod db-1 in StatefulSet db failed error: pvc data-db-1 is being deleted");
-        assertThat(diagnosis(ready(0), crashing(1), deleted)).contains("cause: pod db-1: the container db keeps exiting");
+        assertThat(diagnosis(ready(0), crashing(1), deleted))
+                .contains("cause: pod db-1: the container db keeps exiting");
         assertThat(diagnosis(ready(0), ready(2), deleted)).doesNotContain("being deleted", "terminating");
         assertThat(diagnosis(ready(0), ready(2), waiting(1), event("db-1", "Evicted", "09:10:00", "low on memory")))
                 .contains("cause: pod db-1: it is running but not ready");
@@ -133,9 +134,7 @@ class ConditionsTest {
         Doctor doctor = new Doctor(Snapshot.ofText("file", state).documents(), List.of("pods"), Systems.diagnostics());
         assertThat(doctor.report(List.of(), List.of()).text())
                 .contains(
-                        "cause: 3 of 3 pods are missing: create Pod db-0",
-                        "OpenShift",
-                        "remove fsGroup, runAsUser\n");
+                        "cause: 3 of 3 pods are missing: create Pod db-0", "OpenShift", "remove fsGroup, runAsUser\n");
     }
 
     @Test

@@ -161,7 +161,8 @@ class DoctorTest {
                 status: {phase: Running}
                 ---
                 """;
-        assertThat(examine(SET, REST, ready(0), ready(1), orphan)).contains("pod old-0: its StatefulSet does not exist");
+        assertThat(examine(SET, REST, ready(0), ready(1), orphan))
+                .contains("pod old-0: its StatefulSet does not exist");
     }
 
     @Test
@@ -273,7 +274,8 @@ class DoctorTest {
     void unschedulableAndEvictedPodsAreReported() {
         String pending = pod(1, "r2", "False", "}, {type: PodScheduled, status: \"False\", message: no memory}]")
                 .replace("\"False\"}}", "\"False\"}");
-        assertThat(examine(SET, REST, ready(0), pending)).contains("cause: pod db-1: it cannot be scheduled: no memory");
+        assertThat(examine(SET, REST, ready(0), pending))
+                .contains("cause: pod db-1: it cannot be scheduled: no memory");
         String evicted = event("Pod", "db-1", "Evicted", "The node was low on resource: memory.");
         assertThat(examine(SET, REST, ready(0), ready(1), evicted))
                 .contains("cause: pod db-1: it was evicted: The node was low on resource: memory.");
@@ -429,7 +431,8 @@ class DoctorTest {
         assertThat(examine(SET, REST, ready(0), ready(1).replace(asked, "requests: {storage: 20Gi}")))
                 .contains("cause: pod db-1: its PVC data has 10Gi, not the requested 20Gi");
         assertThat(examine(SET.replace(asked, "requests: {storage: 20Gi}"), REST, ready(0), ready(1)))
-                .contains("cause: pods db-0, db-1: its PVC data requests 10Gi, but the volumeClaimTemplate requests 20Gi")
+                .contains(
+                        "cause: pods db-0, db-1: its PVC data requests 10Gi, but the volumeClaimTemplate requests 20Gi")
                 .contains("kubectl -n production patch pvc data-db-0 -p '{\"spec\":");
     }
 
@@ -502,7 +505,8 @@ class DoctorTest {
         String found = examine(SET, REST, first, late);
         assertThat(found)
                 .contains("cause: pod db-0: it is running but not ready: Readiness probe failed: no quorum\n")
-                .contains("why:   the StatefulSet creates the other pod only when this one is ready, but this one may be waiting for it.")
+                .contains(
+                        "why:   the StatefulSet creates the other pod only when this one is ready, but this one may be waiting for it.")
                 .contains("next:  kubectl -n production delete statefulset db --cascade=orphan\n");
         assertThat(examine(SET, REST, first, late.replace("10:11", "10:09"), ""))
                 .doesNotContain("--cascade");
@@ -529,8 +533,7 @@ class DoctorTest {
         String other = SET.replace("name: db,", "name: controller,").replace("replicas: 2", "replicas: 1");
         String quota = event("StatefulSet", "controller", "FailedCreate", "exceeded quota: small");
         assertThat(examine(SET, other, REST, ready(0), waits(1), quota))
-                .startsWith(
-                        "StatefulSet production/controller: 0 of 1 pods are ready\n  cause: 1 of 1 pod is missing")
+                .startsWith("StatefulSet production/controller: 0 of 1 pods are ready\n  cause: 1 of 1 pod is missing")
                 .contains("cause: the StatefulSet production/controller of the same system is unhealthy");
     }
 

@@ -48,7 +48,10 @@ class EtcdDoctorTest {
                         .log("db-1", EMPTY)
                         .log("db-2", CAMPAIGN)
                         .diagnosis())
-                .contains("recover: rebuild the cluster from db-2", "/containers/0/args/1", "delete pod db-0 db-1 --wait=false\n")
+                .contains(
+                        "recover: rebuild the cluster from db-2",
+                        "/containers/0/args/1",
+                        "delete pod db-0 db-1 --wait=false\n")
                 .doesNotContain("member remove", "pvc");
     }
 

@@ -11,8 +11,8 @@ import static dev.statefulstack.doctor.States.state;
 import static dev.statefulstack.doctor.States.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.Fact;
+import dev.statefulstack.change.FatalMessage;
 import dev.statefulstack.change.HealthCheck;
 import dev.statefulstack.change.Kubectl;
 import dev.statefulstack.change.LogMessage;
@@ -63,7 +63,10 @@ class EvidenceTest {
                         .log("db-1", NO_SPACE + "INFO closing\n".repeat(60))
                         .diagnosis())
                 .contains("cause: pod db-1: the volume data-db-1 is full: its log says: ERROR cannot write /data/log")
-                .contains(".storage(...)", "statefulstack plan", "likely consequences:\n  - pod db-1: the container db keeps exiting")
+                .contains(
+                        ".storage(...)",
+                        "statefulstack plan",
+                        "likely consequences:\n  - pod db-1: the container db keeps exiting")
                 .doesNotContain("delete");
     }
 

@@ -43,7 +43,8 @@ class LastWordsTest {
                 [2026-12-21T10:00:00,000][INFO ][o.e.n.Node               ] [search-0] stopping ...
 
                 ERROR: Elasticsearch died while starting up, with exit code 78
-                """)).startsWith("[1]: max virtual memory areas vm.max_map_count [65530] is too low");
+                """))
+                .startsWith("[1]: max virtual memory areas vm.max_map_count [65530] is too low");
     }
 
     /** As etcd 3.6 ends with an empty disk. */

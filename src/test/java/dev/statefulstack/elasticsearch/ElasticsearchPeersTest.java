@@ -244,7 +244,8 @@ class ElasticsearchPeersTest {
 
     @Test
     void goodStacksHaveNothingButRemarks() {
-        for (ElasticsearchStack stack : List.of(THREE, THREE.tls("t"), THREE.bootstrapped(), SPLIT, THREE.replicas(1))) {
+        for (ElasticsearchStack stack :
+                List.of(THREE, THREE.tls("t"), THREE.bootstrapped(), SPLIT, THREE.replicas(1))) {
             assertThat(stack.findings()).extracting(Finding::severity).containsOnly(Severity.INFO);
         }
         assertThat(THREE.tls("t")

@@ -271,7 +271,9 @@ class OpenSearchTest {
                 .map(Step::commands)
                 .flatMap(List::stream)
                 .collect(Collectors.joining("\n"));
-        assertThat(commands).containsPattern("curl -sk .*-X PUT https://localhost:9200/_cluster/settings .* -u \"admin:\\$PASSWORD\"");
+        assertThat(commands)
+                .containsPattern(
+                        "curl -sk .*-X PUT https://localhost:9200/_cluster/settings .* -u \"admin:\\$PASSWORD\"");
     }
 
     @Test

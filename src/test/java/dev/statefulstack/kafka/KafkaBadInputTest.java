@@ -87,7 +87,12 @@ class KafkaBadInputTest {
                 error(GOOD.replicas(0), "replicas-out-of-range", "replica count is 0"),
                 error(GOOD.replicas(-1), "replicas-out-of-range", "replica count is -1"),
                 error(GOOD.replicas(Integer.MAX_VALUE), "replicas-out-of-range", "replica count is 2147483647"),
-                error(GOOD.replicas(2), "kafka-two-voters", ".replicas(2)", "the KRaft quorum has two voters", ".replicas(3)"),
+                error(
+                        GOOD.replicas(2),
+                        "kafka-two-voters",
+                        ".replicas(2)",
+                        "the KRaft quorum has two voters",
+                        ".replicas(3)"),
                 warning(GOOD.replicas(4), "kafka-even-voters", "has 4 voters"),
                 error(GOOD.replicas(6), "kafka-too-many-voters", "has 6 voters", ".dedicatedControllers(3)"),
                 error(GOOD.dedicatedControllers(0), "kafka-controllers-out-of-range", "0 controllers"),
@@ -95,7 +100,11 @@ class KafkaBadInputTest {
                         GOOD.dedicatedControllers(Integer.MAX_VALUE),
                         "kafka-controllers-out-of-range",
                         "2147483647 controllers"),
-                error(GOOD.dedicatedControllers(2), "kafka-two-voters", "the KRaft quorum has two voters", ".dedicatedControllers(3)"),
+                error(
+                        GOOD.dedicatedControllers(2),
+                        "kafka-two-voters",
+                        "the KRaft quorum has two voters",
+                        ".dedicatedControllers(3)"),
                 warning(GOOD.dedicatedControllers(4), "kafka-even-voters", "has 4 voters"),
                 error(GOOD.dedicatedControllers(7), "kafka-too-many-voters", "has 7 voters"),
                 error(
@@ -583,7 +592,10 @@ class KafkaBadInputTest {
                         "edit-matches-nothing",
                         "PodDisruptionBudget"),
                 error(edited(set -> set.getStatus().setReplicas(1)), "edit-failed", "NullPointerException"),
-                warning(edited(set -> set.getMetadata().getName()), "edit-changes-nothing", "did not change the object"),
+                warning(
+                        edited(set -> set.getMetadata().getName()),
+                        "edit-changes-nothing",
+                        "did not change the object"),
                 error(GOOD.edit(StatefulSet.class, "kafka", null), "null-argument", "null"),
                 error(
                         GOOD.allow("kafka-two-voter", "x"),

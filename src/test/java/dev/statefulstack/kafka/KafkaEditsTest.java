@@ -205,7 +205,10 @@ class KafkaEditsTest {
                         "that of kafka-controller is '0@kafka-controller-0."),
                 error(voters(voter(0, 0), voter(1, 1), voter(1, 1)), "kafka-voter-twice", "1@kafka-1."),
                 error(voters(voter(0, 0), voter(1, 1), voter(2, 1)), "kafka-voter-twice", "2@kafka-1."),
-                error(voters(voter(0, 0), voter(1, 1)), "kafka-voters-incomplete", "2 voters, and the manifests have 3 controllers"),
+                error(
+                        voters(voter(0, 0), voter(1, 1)),
+                        "kafka-voters-incomplete",
+                        "2 voters, and the manifests have 3 controllers"),
                 error(without(GOOD, "kafka", "KAFKA_CONTROLLER_QUORUM_VOTERS"), "kafka-voters-incomplete", "0 voters"),
                 error(
                         voters(voter(1, 0), voter(2, 1), voter(3, 2)),
@@ -320,7 +323,10 @@ class KafkaEditsTest {
                                 "CLIENT://:9092,INTERNAL://:9091,CONTROLLER://:9093"),
                         "kafka-listener-role",
                         "CONTROLLER is in listeners"),
-                error(advertised("CLIENT://" + OWN + ":9092"), "kafka-listener-role", "INTERNAL is the inter-broker listener"),
+                error(
+                        advertised("CLIENT://" + OWN + ":9092"),
+                        "kafka-listener-role",
+                        "INTERNAL is the inter-broker listener"),
                 error(
                         advertised("CLIENT://" + OWN + ":9092,INTERNAL://" + OWN + ":9091,EXTERNAL://" + OWN + ":9094"),
                         "kafka-listener-role",
@@ -335,7 +341,10 @@ class KafkaEditsTest {
                         "/var/lib/kafka/data is the mount point of the volume 'data'",
                         "/var/lib/kafka/data/kafka-log"),
                 error(with("KAFKA_LOG_DIRS", "/var/lib/kafka/data/"), "kafka-log-dirs-is-mount", "'data'"),
-                error(with("KAFKA_LOG_DIRS", "/srv/kafka"), "kafka-data-not-on-volume", "/srv/kafka is not on a mounted volume"),
+                error(
+                        with("KAFKA_LOG_DIRS", "/srv/kafka"),
+                        "kafka-data-not-on-volume",
+                        "/srv/kafka is not on a mounted volume"),
                 error(with("KAFKA_LOG_DIRS", "/tmp/kafka"), "kafka-data-not-on-volume", "the volume 'tmp'"),
                 error(
                         without(GOOD, "kafka", "KAFKA_LOG_DIRS"),

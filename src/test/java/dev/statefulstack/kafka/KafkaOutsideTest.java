@@ -98,7 +98,8 @@ class KafkaOutsideTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.severity()).hasToString("warning");
-                    assertThat(finding.what()).contains("kafka-1 advertises the port 9094, and no Service exposes a port");
+                    assertThat(finding.what())
+                            .contains("kafka-1 advertises the port 9094, and no Service exposes a port");
                 });
     }
 

@@ -105,7 +105,8 @@ class ApplyClusterTest {
         String printed = expect(0, apply("--yes db.jsh"));
 
         assertThat(printed).containsSubsequence("step 1/2", "statefulset/shop: 3/3 ready", "applied");
-        assertThat(calls()).allMatch(call -> call.startsWith("--context tests ") || call.equals("config current-context"));
+        assertThat(calls())
+                .allMatch(call -> call.startsWith("--context tests ") || call.equals("config current-context"));
         String password = get("apply-new", "secret shop -o jsonpath={.data.password} | base64 -d");
         assertThat(printed + calls()).doesNotContain(password);
         nothingIsLeft("apply-new");
@@ -131,7 +132,8 @@ class ApplyClusterTest {
 
     @Test
     void theStepAfterTheManifestsWaitsForItsFlag() throws IOException {
-        KafkaStack kafka = StatefulStack.kafka("kafka").namespace("apply-upgrade").replicas(3);
+        KafkaStack kafka =
+                StatefulStack.kafka("kafka").namespace("apply-upgrade").replicas(3);
         running("apply-upgrade", kafka.image("apache/kafka:4.3.1").yaml());
         write(kafka.yaml());
 
@@ -150,7 +152,8 @@ class ApplyClusterTest {
 
     @Test
     void editedOrOutdatedProgressIsNotFollowed() throws IOException {
-        CassandraStack ring = StatefulStack.cassandra("ring").namespace("apply-edited").initialReplicas(3);
+        CassandraStack ring =
+                StatefulStack.cassandra("ring").namespace("apply-edited").initialReplicas(3);
         running("apply-edited", ring.replicas(4).yaml());
         write(ring.replicas(3).yaml());
         interrupt("TERM", "decommission", "--yes m.yaml");
@@ -192,7 +195,8 @@ class ApplyClusterTest {
         write(stack.memory("3Gi").yaml());
         expect(0, run("kubectl -n apply-refused label statefulset zk kustomize.toolkit.fluxcd.io/name=apps"));
         assertThat(expect(1, apply("--yes m.yaml"))).contains("Flux manages StatefulSet apply-refused/zk");
-        assertThat(expect(1, apply("--yes --ignore-gitops --done 123abc m.yaml"))).contains("not a step of this plan");
+        assertThat(expect(1, apply("--yes --ignore-gitops --done 123abc m.yaml")))
+                .contains("not a step of this plan");
         assertThat(expect(2, apply("--timeout 5 m.yaml"))).contains("is not a duration");
 
         assertThat(get("apply-refused", "statefulset zk -o jsonpath={.metadata.generation}"))

@@ -119,7 +119,8 @@ class DoctorClusterTest {
 
         kubectl(namespace, "delete statefulset db --cascade=orphan");
         apply(stack.storage("2Gi"));
-        follow(awaitCause(namespace, "pods db-0, db-1: its PVC data requests 1Gi, but the volumeClaimTemplate requests 2Gi"));
+        follow(awaitCause(
+                namespace, "pods db-0, db-1: its PVC data requests 1Gi, but the volumeClaimTemplate requests 2Gi"));
         follow(awaitCause(namespace, "pod db-1: its PVC data requests 1Gi, but the volumeClaimTemplate requests 2Gi"));
         awaitHealth(namespace);
     }

@@ -30,7 +30,11 @@ class SecretsClusterTest {
 
     @Test
     void createsCompletesRenewsAndRefuses() throws Exception {
-        String yaml = StatefulStack.rabbitmq("mq").namespace("secrets").replicas(1).tls("mq-tls").yaml();
+        String yaml = StatefulStack.rabbitmq("mq")
+                .namespace("secrets")
+                .replicas(1)
+                .tls("mq-tls")
+                .yaml();
         Files.writeString(folder.resolve("mq.yaml"), yaml);
         assertThat(run("statefulstack secrets mq.yaml").exitCode()).isEqualTo(1);
         String created = run("statefulstack secrets --create mq.yaml").success();
@@ -40,7 +44,8 @@ class SecretsClusterTest {
 
         run("kubectl -n secrets patch secret mq -p '{\"data\": {\"erlang-cookie\": null}}'")
                 .success();
-        assertThat(run("statefulstack secrets --create mq.yaml").success()).contains("added    secrets/mq: erlang-cookie");
+        assertThat(run("statefulstack secrets --create mq.yaml").success())
+                .contains("added    secrets/mq: erlang-cookie");
         assertThat(run("statefulstack secrets --renew mq.yaml").success()).contains("renewed  secrets/mq-tls");
         assertThat(value("mq", "password")).hasSize(32).isEqualTo(password);
         assertThat(value("mq-tls", "tls\\.crt")).isNotEqualTo(certificate);

@@ -130,7 +130,8 @@ class BaselineTest {
         List<String> lines = Files.readAllLines(written);
         int silenced = 0;
         for (String id : RulePairs.ids()) {
-            if (Lint.canBeInBaseline(id) && lines.stream().anyMatch(line -> line.startsWith(id + ".yaml: " + id + " "))) {
+            if (Lint.canBeInBaseline(id)
+                    && lines.stream().anyMatch(line -> line.startsWith(id + ".yaml: " + id + " "))) {
                 manifest = folder.resolve(id + ".yaml");
                 Files.writeString(manifest, RulePairs.text(id, "wrong.yaml"));
                 assertThat(lint().findings()).extracting(Finding::id).doesNotContain(id);
@@ -145,7 +146,9 @@ class BaselineTest {
         Files.writeString(manifest, service("[{name: a, port: 70000}, {name: b, port: 70001}]"));
         Files.writeString(baseline, "db.yaml: port-out-of-range Service prod/db spec.ports # old\n");
         assertThat(lint().findings()).isEmpty();
-        assertThat(lint().baseline().lines()).filteredOn(line -> line.endsWith(" # old")).hasSize(2);
+        assertThat(lint().baseline().lines())
+                .filteredOn(line -> line.endsWith(" # old"))
+                .hasSize(2);
     }
 
     @Test

@@ -163,7 +163,8 @@ class LintCommandTest {
                         })
                         .orElseThrow();
         assertThat(wrong.where()).isEqualTo("all.yaml:11:7");
-        assertThat(wrong.what()).isEqualTo("db-1.db-peers, db-2.db-peers: the DNS names of the pods of db are under db");
+        assertThat(wrong.what())
+                .isEqualTo("db-1.db-peers, db-2.db-peers: the DNS names of the pods of db are under db");
     }
 
     @Test

@@ -11,8 +11,9 @@ class ApplyMojoTest {
     @Test
     void adviceNamesPropertiesInsteadOfFlags() {
         assertThat(ApplyMojo.asProperties("add --delete-data --end-rollback; add --done 3fa9c1; add --accept-risk a,b"))
-                .isEqualTo("add -Dstatefulstack.deleteData -Dstatefulstack.endRollback; add -Dstatefulstack.done=3fa9c1;"
-                        + " add -Dstatefulstack.acceptRisk=a,b");
+                .isEqualTo(
+                        "add -Dstatefulstack.deleteData -Dstatefulstack.endRollback; add -Dstatefulstack.done=3fa9c1;"
+                                + " add -Dstatefulstack.acceptRisk=a,b");
     }
 
     @Test

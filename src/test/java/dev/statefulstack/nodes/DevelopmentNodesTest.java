@@ -16,7 +16,8 @@ class DevelopmentNodesTest {
     private static final String PAGE = "tutorial";
 
     /** What the scripts of a Kafka download run. */
-    private static final String HOST_TOOLS = """
+    private static final String HOST_TOOLS =
+            """
             kafka-console-producer.sh() { timeout 180 java -cp '%1$s/*' org.apache.kafka.tools.ConsoleProducer "$@"; }
             kafka-console-consumer.sh() { timeout 180 java -cp '%1$s/*' org.apache.kafka.tools.consumer.ConsoleConsumer "$@"; }
             """.formatted(Path.of("target/boot/kafka-4.4/lib").toAbsolutePath());
@@ -57,10 +58,12 @@ class DevelopmentNodesTest {
                 Environment.only(Shop.servers(Namespace.NAME)).development().yaml());
         new Applies(scenario).run();
         scenario.type("kubectl -n production wait jobs --all --for=condition=Complete --timeout=10m");
-        String pods = scenario.type("kubectl -n production get pods -l apps.kubernetes.io/pod-index --no-headers -o custom-columns="
-                + "A:.metadata.name,B:.status.containerStatuses[0].ready,C:.status.containerStatuses[0].restartCount");
+        String pods = scenario.type(
+                "kubectl -n production get pods -l apps.kubernetes.io/pod-index --no-headers -o custom-columns="
+                        + "A:.metadata.name,B:.status.containerStatuses[0].ready,C:.status.containerStatuses[0].restartCount");
         assertThat(pods.replaceAll(" +", " ").lines())
-                .containsExactly("cache-0 true 0", "db-0 true 0", "kafka-0 true 0", "rabbit-0 true 0", "search-0 true 0");
+                .containsExactly(
+                        "cache-0 true 0", "db-0 true 0", "kafka-0 true 0", "rabbit-0 true 0", "search-0 true 0");
         scenario.say("five small servers are ready, without a restart");
     }
 }

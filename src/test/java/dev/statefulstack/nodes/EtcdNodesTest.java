@@ -51,11 +51,15 @@ class EtcdNodesTest {
                     "step 2/");
             scenario.afterEachStage(() -> members(scenario, 3));
             // A member ends when it is removed.
-            scenario.expecting("the container etcd keeps exiting").updateWithKills("three again", FOUNDED.yaml(), "member remove", "delete pvc");
+            scenario.expecting("the container etcd keeps exiting")
+                    .updateWithKills("three again", FOUNDED.yaml(), "member remove", "delete pvc");
             String larger = FOUNDED.storage("100Gi").yaml();
             scenario.growDisks(larger, "100Gi");
             scenario.failedUpdateAndRevert(
-                    FOUNDED.storage("100Gi").env("ETCD_HEARTBEAT_INTERVAL", "1s").yaml(), larger);
+                    FOUNDED.storage("100Gi")
+                            .env("ETCD_HEARTBEAT_INTERVAL", "1s")
+                            .yaml(),
+                    larger);
         }
     }
 

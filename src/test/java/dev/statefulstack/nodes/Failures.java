@@ -58,7 +58,9 @@ final class Failures {
                 } catch (AssertionError refused) {
                     refusal = refused.toString();
                 }
-                assertThat(aServerIsOutOfSpace()).as("a server is out of space. %s", refusal).isTrue();
+                assertThat(aServerIsOutOfSpace())
+                        .as("a server is out of space. %s", refusal)
+                        .isTrue();
                 Result doctor = scenario.doctor();
                 assertThat(doctor.out()).containsPattern("cause: .*data-" + set + "-\\d.* full");
                 assertThat(doctor.exitCode()).isOne();
@@ -119,6 +121,9 @@ final class Failures {
                     Result doctor = scenario.doctor();
                     Matcher recovery = RECOVERY.matcher(doctor.out());
                     if (recovery.find()) {
+                        assertThat(recovery.group(1).lines())
+                                .as("doctor asks to be run again")
+                                .anyMatch(line -> !line.strip().startsWith("#"));
                         assertThat(recovery.group().lines().findFirst().orElseThrow())
                                 .contains(survivor);
                         scenario.saveState(state);
@@ -137,6 +142,8 @@ final class Failures {
      * {@code plan} revert the change.
      */
     void badChangeAndRevert(String bad, String good) {
+        // Kubernetes 1.37 replaces all pods at once that are ready but not yet available.
+        kubectl("wait statefulset/" + set + " --for=jsonpath='{.status.availableReplicas}'=3 --timeout=5m");
         String before = revision(survivor);
         scenario.apply(bad);
         scenario.expecting(".*").eventually("the update is stuck", () -> {

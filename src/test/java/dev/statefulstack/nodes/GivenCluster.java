@@ -33,8 +33,9 @@ final class GivenCluster {
         kubeconfig = Path.of(file).toAbsolutePath();
         // kubectl reads a path with a colon as a list of other files.
         if (!Files.isRegularFile(kubeconfig) || kubeconfig.toString().contains(":")) {
-            throw new IllegalArgumentException("-D" + PROPERTY + "=" + file
-                    + ": name one existing file, without a colon in its path, such as the output of `kind get kubeconfig`");
+            throw new IllegalArgumentException(
+                    "-D" + PROPERTY + "=" + file
+                            + ": name one existing file, without a colon in its path, such as the output of `kind get kubeconfig`");
         }
     }
 

@@ -20,7 +20,8 @@ class GivenClusterTest {
     @Test
     void theKubeconfigIsOneExistingFile() throws IOException {
         String list = Files.createFile(folder.resolve("a:b")).toString();
-        for (String file : List.of("", folder.toString(), folder.resolve("missing").toString(), list)) {
+        for (String file :
+                List.of("", folder.toString(), folder.resolve("missing").toString(), list)) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> new GivenCluster(file))
                     .withMessageContaining("name one existing file");

@@ -157,7 +157,10 @@ class KafkaNodesTest {
 
     private static String topicsOf(Scenario scenario, String user) {
         scenario.file(
-                "client.properties", Pages.block("kafka", "sasl.jaas.config").replace("alice", user).replace("change-me", scenario.secret("kafka-users", user)));
+                "client.properties",
+                Pages.block("kafka", "sasl.jaas.config")
+                        .replace("alice", user)
+                        .replace("change-me", scenario.secret("kafka-users", user)));
         return scenario.type(Pages.block("kafka", "--list"));
     }
 

@@ -37,7 +37,9 @@ class PostgreSqlNodesTest {
             scenario.mayLoseWrites()
                     .update(
                             "an update",
-                            SHOP.synchronousReplication().config("max_connections", "120").yaml());
+                            SHOP.synchronousReplication()
+                                    .config("max_connections", "120")
+                                    .yaml());
             scenario.eventually(
                     "the update counts",
                     () -> assertThat(
@@ -64,7 +66,9 @@ class PostgreSqlNodesTest {
                 assertThat(members.in("shop-" + i, "psql -Atc 'SHOW max_connections'"))
                         .isEqualTo("100");
             }
-            scenario.update("a fourth member", SMALL.synchronousReplication().replicas(4).yaml());
+            scenario.update(
+                    "a fourth member",
+                    SMALL.synchronousReplication().replicas(4).yaml());
             scenario.stage("a switchover", () -> members.handOverTo("shop-3"));
             scenario.update("the primary leaves", SMALL.synchronousReplication().yaml());
         }

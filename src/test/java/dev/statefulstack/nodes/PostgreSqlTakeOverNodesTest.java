@@ -33,8 +33,7 @@ class PostgreSqlTakeOverNodesTest {
           GRANT SELECT ON old TO app; UPDATE pg_database SET datcollversion = '2.36' WHERE datallowconn"
         """.formatted(release.set, release.key, primary));
             scenario.type(Pages.block(PAGE, "> shop.jsh") + "sed -i 's/replicas(1)/replicas(3)/' shop.jsh");
-            String steps = new Procedure(
-                            scenario.type("{ " + Pages.block(PAGE, "run shop.jsh") + "} | tee plan.log"))
+            String steps = new Procedure(scenario.type("{ " + Pages.block(PAGE, "run shop.jsh") + "} | tee plan.log"))
                     .commands();
             scenario.file("manifests.yaml", scenario.type("cat manifests.yaml"));
             scenario.stage("the move from " + release, () -> scenario.type(steps));

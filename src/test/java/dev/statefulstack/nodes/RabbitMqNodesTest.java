@@ -19,7 +19,8 @@ class RabbitMqNodesTest {
         try (Scenario scenario = new Scenario("rabbitmq")) {
             // Its pods have an init container, which once hid this cause.
             scenario.apply(Golden.read("rabbitmq", "three-nodes"));
-            scenario.awaitCause("its containers cannot be created: MountVolume.SetUp failed .* secret \"rabbitmq\" not found");
+            scenario.awaitCause(
+                    "its containers cannot be created: MountVolume.SetUp failed .* secret \"rabbitmq\" not found");
             start(scenario);
             scenario.deleteByForce(leader(scenario));
             scenario.drainNodeOf(leader(scenario));

@@ -38,7 +38,8 @@ public final class RealNodes {
     /** Starts it if it does not run yet; ends a test that this machine cannot run, and says why. */
     public static synchronized RealNodes get() {
         if (running == null && GivenCluster.isUsed()) {
-            RealNodes nodes = new RealNodes("nodes-given-" + ProcessHandle.current().pid());
+            RealNodes nodes =
+                    new RealNodes("nodes-given-" + ProcessHandle.current().pid());
             nodes.connect();
             running = nodes;
         }
@@ -63,7 +64,8 @@ public final class RealNodes {
         assertThat(server.exitCode())
                 .as("-Dnodes.kubeconfig needs kubectl, and a file whose current context has a server: %s", server.err())
                 .isZero();
-        System.out.println("tests on real nodes use the published images, in the cluster at " + server.out().strip());
+        System.out.println("tests on real nodes use the published images, in the cluster at "
+                + server.out().strip());
         Result nodes = run(GivenCluster.UNTAINTED_NODES);
         clientNode = nodes.out()
                 .lines()

@@ -152,10 +152,14 @@ public final class Scenario implements AutoCloseable {
     private Client client(String image, List<String> program) throws IOException {
         String name = "client-" + image.replaceAll(".*/|:.*|[^a-z0-9]", "");
         type("kubectl apply -f "
-                + file(name + ".yaml", Client.POD.replace("NAME", name).replace("NODE", cluster.clientNode()).replace("IMAGE", image))
+                + file(
+                        name + ".yaml",
+                        Client.POD
+                                .replace("NAME", name)
+                                .replace("NODE", cluster.clientNode())
+                                .replace("IMAGE", image))
                 + "\nkubectl -n production rollout status daemonset/" + name);
-        ProcessBuilder exec =
-                cluster.command("kubectl", "-n", Namespace.NAME, "exec", "-i", "daemonset/" + name, "--");
+        ProcessBuilder exec = cluster.command("kubectl", "-n", Namespace.NAME, "exec", "-i", "daemonset/" + name, "--");
         exec.command().addAll(program);
         Client client = new Client(exec.redirectError(
                         folder.resolve("client-" + clients.size() + ".log").toFile())
@@ -270,7 +274,8 @@ public final class Scenario implements AutoCloseable {
     /** {@code apply} gives up on a change whose first pod does not start, and then reverts it. */
     public void failedUpdateAndRevert(String bad, String good) {
         expecting(".*").stage("a failed update and its revert", () -> {
-            Result failed = run("statefulstack apply --yes --timeout 45s " + file("bad.yaml", bad) + " 2>&1 | tee -a apply.log");
+            Result failed = run(
+                    "statefulstack apply --yes --timeout 45s " + file("bad.yaml", bad) + " 2>&1 | tee -a apply.log");
             assertThat(failed.out()).containsSubsequence("$ statefulstack doctor", "cause: ", "no progress for 45 s");
             assertThat(failed.exitCode()).isOne();
             file("manifests.yaml", good);

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Real servers start with nothing but what {@code statefulstack secrets} generates. */
 @Tag("release")
 class SecretsNodesTest {
-    private static final String JOBS_END = "kubectl -n production wait jobs --all --for=condition=Complete --timeout=10m";
+    private static final String JOBS_END =
+            "kubectl -n production wait jobs --all --for=condition=Complete --timeout=10m";
 
     @Test
     void kafkaAlsoReloadsARenewedCertificate() throws IOException {
@@ -50,7 +51,8 @@ class SecretsNodesTest {
                             .tls("db-tls"),
                     "5432 -starttls postgres");
             scenario.type("kubectl -n production delete secret db");
-            assertThat(scenario.run("statefulstack secrets --create generated.yaml").out())
+            assertThat(scenario.run("statefulstack secrets --create generated.yaml")
+                            .out())
                     .contains("refused  production/db: password, replication-password");
         }
     }

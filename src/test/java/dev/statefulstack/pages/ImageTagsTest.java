@@ -50,7 +50,8 @@ class ImageTagsTest {
         for (Path folder : List.of(Path.of("src/doc"), Path.of("examples"), Path.of("src/main/java"))) {
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.filter(Files::isRegularFile)
-                        .filter(each -> !isMigrationGuide(each) && !each.toString().contains("/target/"))
+                        .filter(each ->
+                                !isMigrationGuide(each) && !each.toString().contains("/target/"))
                         .toList()) {
                     String text = Files.readString(file);
                     String now = current(text);

@@ -90,7 +90,8 @@ final class Javadocs {
                 && !modifiers.contains(Modifier.STATIC)
                 && method.getReturnType() != null
                 && method.getModifiers().getAnnotations().stream()
-                        .noneMatch(annotation -> annotation.getAnnotationType().toString().equals("Deprecated"));
+                        .noneMatch(annotation ->
+                                annotation.getAnnotationType().toString().equals("Deprecated"));
     }
 
     /** The Javadoc of an enum constant. */

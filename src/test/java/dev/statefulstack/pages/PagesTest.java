@@ -165,8 +165,21 @@ class PagesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "authentication", "rotate", "downtime", "air-gapped", "rollback", "roll back", "failover", "backup",
-                "upgrade", "scale", "PVC", "mTLS", "KRaft", "ACL", "uninstall"
+                "authentication",
+                "rotate",
+                "downtime",
+                "air-gapped",
+                "rollback",
+                "roll back",
+                "failover",
+                "backup",
+                "upgrade",
+                "scale",
+                "PVC",
+                "mTLS",
+                "KRaft",
+                "ACL",
+                "uninstall"
             })
     void aSearchFindsTheStandardTerm(String term) {
         assertThat(Page.all())

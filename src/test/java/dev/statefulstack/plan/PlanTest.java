@@ -34,7 +34,8 @@ class PlanTest {
     @Test
     void anExternalServiceNeedsItsExposure() {
         ServicePlan.ExternalExposure outside = new ServicePlan.ExternalExposure("zk-0", 31090, false, new TreeMap<>());
-        assertThat(ServicePlan.external("zk-0", PodRole.ALL, PORTS.get(0), outside).external())
+        assertThat(ServicePlan.external("zk-0", PodRole.ALL, PORTS.get(0), outside)
+                        .external())
                 .isEqualTo(outside);
         assertThatThrownBy(() -> new ServicePlan("zk", ServicePlan.Kind.EXTERNAL, PodRole.ALL, PORTS))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -38,7 +38,9 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.hba("host all all 10.0.0.1 md5"), "no mask"),
                 Arguments.of(SHOP.hba("hostssl all all all md5"), "no effect"),
                 Arguments.of(SHOP.hba("host all all all md5 # the next line \\"), "one line"),
-                Arguments.of(SHOP.hba("host all all 10.0.0.0/8 scram-sha256"), "'scram-sha256' is not an authentication method"),
+                Arguments.of(
+                        SHOP.hba("host all all 10.0.0.0/8 scram-sha256"),
+                        "'scram-sha256' is not an authentication method"),
                 Arguments.of(SHOP.hba("local all all peer"), "all local connections"),
                 Arguments.of(SHOP.hba("host orders postgres all reject"), "own tools"),
                 Arguments.of(SHOP.hba("host a a all md5").hba("host all all 0.0.0.0/0 reject"), "own tools"),

@@ -74,8 +74,9 @@ class ProvidersTest {
         assertThat(found()).isEmpty();
         assertThat(problems)
                 .extracting(Problem::getMessage)
-                .containsExactly("the class Needing cannot be loaded: java.lang.NoClassDefFoundError: Needed"
-                        + "\n  fix: add its dependencies to the project's class path, or list the providers explicitly");
+                .containsExactly(
+                        "the class Needing cannot be loaded: java.lang.NoClassDefFoundError: Needed"
+                                + "\n  fix: add its dependencies to the project's class path, or list the providers explicitly");
     }
 
     @Test

@@ -130,7 +130,8 @@ class RabbitMqOptionsTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-                    assertThat(finding.what()).contains("has no effect: with .definitions, the users come from its Secret");
+                    assertThat(finding.what())
+                            .contains("has no effect: with .definitions, the users come from its Secret");
                     assertThat(finding.fix()).isEqualTo("remove it, and add the user to the Secret of .definitions");
                 });
         assertThatThrownBy(() -> stack.clientView().password("shop"))

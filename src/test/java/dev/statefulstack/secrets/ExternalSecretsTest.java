@@ -33,7 +33,8 @@ class ExternalSecretsTest {
                         .password("search", "password"));
         Environment generated = plain.externalSecrets();
         assertThat(generated.yaml()).endsWith(plain.yaml()).containsPattern("secretKeys:\\s+- a\\s+- orders\n");
-        assertThat(generated.manifests().findings()).hasSameSizeAs(plain.manifests().findings());
+        assertThat(generated.manifests().findings())
+                .hasSameSizeAs(plain.manifests().findings());
         assertThat(generated.requirements())
                 .extracting(Requirement::kind)
                 .doesNotContain(Requirement.Kind.SECRET, Requirement.Kind.ISSUER);
@@ -43,7 +44,8 @@ class ExternalSecretsTest {
     @Test
     void leavesASecretThatTheUserProvides() {
         assertThat(Environment.only(KAFKA.scram("users", "orders"))
-                        .with("{apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: users, namespace: shop}}")
+                        .with(
+                                "{apiVersion: bitnami.com/v1alpha1, kind: SealedSecret, metadata: {name: users, namespace: shop}}")
                         .externalSecrets()
                         .yaml())
                 .doesNotContain("ExternalSecret");
@@ -62,7 +64,8 @@ class ExternalSecretsTest {
     void planStopsANewKeyInAnImmutableSecret() {
         assertThat(plan(
                         Environment.only(KAFKA.scram("users", "orders")).externalSecrets(),
-                        Environment.only(KAFKA.scram("users", "orders", "mailer")).externalSecrets()))
+                        Environment.only(KAFKA.scram("users", "orders", "mailer"))
+                                .externalSecrets()))
                 .contains("secret-key-not-generated", "exists without mailer");
     }
 

@@ -67,7 +67,8 @@ class SecretPlanTest {
 
         @Override
         public String write(Secret secret) {
-            Document stored = documents(YamlWriter.write(List.of(secret.manifest()))).get(0);
+            Document stored =
+                    documents(YamlWriter.write(List.of(secret.manifest()))).get(0);
             secrets.put(secret.toString(), Secret.stored(secret.namespace(), stored));
             return "";
         }
@@ -281,7 +282,8 @@ class SecretPlanTest {
     }
 
     private static SSLContext context(Secret secret) throws Exception {
-        byte[] der = Base64.getMimeDecoder().decode(secret.text("tls.key").replaceAll("-----\\w+ PRIVATE KEY-----", ""));
+        byte[] der =
+                Base64.getMimeDecoder().decode(secret.text("tls.key").replaceAll("-----\\w+ PRIVATE KEY-----", ""));
         KeyStore own = KeyStore.getInstance("JKS");
         own.load(null, null);
         own.setKeyEntry(
@@ -291,7 +293,8 @@ class SecretPlanTest {
                 Pem.certificates(secret.text("tls.crt")).toArray(X509Certificate[]::new));
         KeyStore trusted = KeyStore.getInstance("JKS");
         trusted.load(null, null);
-        trusted.setCertificateEntry("ca", Pem.certificates(secret.text("ca.crt")).get(0));
+        trusted.setCertificateEntry(
+                "ca", Pem.certificates(secret.text("ca.crt")).get(0));
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(own, new char[0]);
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");

@@ -64,7 +64,11 @@ class DevelopmentTest {
         var zk = StatefulStack.zookeeper("zk");
         var ring = StatefulStack.cassandra("ring");
         return Stream.of(
-                pair(KAFKA.dedicatedControllers(3).controllerSize("2", "4Gi", "20Gi").heap("6Gi"), KAFKA),
+                pair(
+                        KAFKA.dedicatedControllers(3)
+                                .controllerSize("2", "4Gi", "20Gi")
+                                .heap("6Gi"),
+                        KAFKA),
                 pair(KAFKA.moreBrokers(2).racksFromZones().requireZoneSpread(), KAFKA),
                 pair(search.dedicatedMasters(3).masterMemory("4Gi").heap("8Gi").bootstrapped(), search),
                 pair(db.synchronousReplication().config("shared_buffers", "4GB").leaderIn(etcd.clientView()), db),
@@ -75,12 +79,15 @@ class DevelopmentTest {
                 pair(ring.heap("8Gi").initialReplicas(3).externalSeeds("seed.example.com"), ring),
                 pair(ring.rack("a", "zone-a").rack("b", "zone-b").laterRack("c"), ring.rack("a")),
                 pair(
-                        ring.dataCenter("eu", dc -> dc.racks("a", "b").replicas(4)).dataCenter("us", dc -> dc),
+                        ring.dataCenter("eu", dc -> dc.racks("a", "b").replicas(4))
+                                .dataCenter("us", dc -> dc),
                         ring.dataCenter("eu", dc -> dc.rack("a"))));
     }
 
     private static Named<List<StackBase<?>>> pair(StackBase<?> large, StackBase<?> plain) {
-        return Named.of(plain.name(), List.of(large.replicas(5).cpu("4", "8").memory("16Gi").storage("1Ti"), plain));
+        return Named.of(
+                plain.name(),
+                List.of(large.replicas(5).cpu("4", "8").memory("16Gi").storage("1Ti"), plain));
     }
 
     @ParameterizedTest
@@ -102,7 +109,8 @@ class DevelopmentTest {
                         .sum())
                 .isBetween(3L << 30, 4L << 30);
         assertThat(ids(shop.manifests().findings()))
-                .isSubsetOf(ids(Environment.only(Shop.servers("dev")).manifests().findings()));
+                .isSubsetOf(
+                        ids(Environment.only(Shop.servers("dev")).manifests().findings()));
     }
 
     private static Stream<HasMetadata> objects(Environment environment) {
@@ -203,7 +211,8 @@ class DevelopmentTest {
             return replicas(set) * memory(set.getSpec().getTemplate().getSpec());
         }
         if (object instanceof Deployment deployment) {
-            return replicas(deployment) * memory(deployment.getSpec().getTemplate().getSpec());
+            return replicas(deployment)
+                    * memory(deployment.getSpec().getTemplate().getSpec());
         }
         return object instanceof Job job ? memory(job.getSpec().getTemplate().getSpec()) : 0;
     }
@@ -211,7 +220,12 @@ class DevelopmentTest {
     private static long memory(PodSpec pod) {
         long bytes = 0;
         for (Container container : pod.getContainers()) {
-            bytes += container.getResources().getRequests().get("memory").getNumericalAmount().longValue();
+            bytes += container
+                    .getResources()
+                    .getRequests()
+                    .get("memory")
+                    .getNumericalAmount()
+                    .longValue();
         }
         return bytes;
     }

@@ -16,12 +16,30 @@ class SentinelProbeTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"echo PONG, exit 0, true", "exit 124, exit 0, false", "exit 124, exit 2, true", "echo PONG, exit 2, true"})
+    @CsvSource({
+        "echo PONG, exit 0, true",
+        "exit 124, exit 0, false",
+        "exit 124, exit 2, true",
+        "echo PONG, exit 2, true"
+    })
     void aSentinelThatDoesNotAnswerIsRestartedOnlyWhileDnsWorks(String sentinel, String dns, boolean isAlive)
             throws Exception {
         Files.writeString(
                 folder.resolve("lib.sh"),
-                Template.load("valkey/lib.sh").fill("program", "valkey", "tls", "", "sentinels", "", "members", "", "name", "cache", "gate-port", "24680"));
+                Template.load("valkey/lib.sh")
+                        .fill(
+                                "program",
+                                "valkey",
+                                "tls",
+                                "",
+                                "sentinels",
+                                "",
+                                "members",
+                                "",
+                                "name",
+                                "cache",
+                                "gate-port",
+                                "24680"));
         program("valkey-cli", sentinel);
         program("getent", dns);
         ProcessBuilder probe = new ProcessBuilder(

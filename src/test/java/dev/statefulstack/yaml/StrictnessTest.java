@@ -83,9 +83,9 @@ class StrictnessTest {
                     "{\"k\": \"v\", \"l\": 0644}\n",
                     "1:17: this is not a JSON value; write a string in double quotes, or a number without leading zeros"),
             Map.entry(
-                    "{\"k\": \"v\", \"l\": \"\\x41\"}\n", "1:18: this is not a valid JSON escape; double the backslash"),
-            Map.entry(
-                    "{\"k\": \"v\"}\n---\nl: 1\n", "2:1: --- follows JSON; put each document in a separate file"));
+                    "{\"k\": \"v\", \"l\": \"\\x41\"}\n",
+                    "1:18: this is not a valid JSON escape; double the backslash"),
+            Map.entry("{\"k\": \"v\"}\n---\nl: 1\n", "2:1: --- follows JSON; put each document in a separate file"));
 
     private static List<Map.Entry<String, String>> refused() {
         return List.copyOf(REFUSED.entrySet());
