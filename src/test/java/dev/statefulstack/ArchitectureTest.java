@@ -174,7 +174,8 @@ class ArchitectureTest {
                     "javax.xml..",
                     "org.w3c.dom..",
                     "org.xml..",
-                    "org.jspecify..");
+                    "org.jspecify..",
+                    ROOT + ".annotation");
 
     @ArchTest
     static final ArchRule nobodyUsesTheGoals = noClasses()

@@ -1,0 +1,33 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db, namespace: production}
+spec:
+  serviceName: db-headless
+  selector:
+    matchLabels: {app: db}
+  template:
+    metadata:
+      labels: {app: db}
+    spec:
+      containers:
+      - name: db
+        image: registry.example.com/db:1.4.2
+        volumeMounts:
+        - {name: tls, mountPath: /tls}
+      volumes:
+      - name: tls
+        secret: {secretName: db-tls}
+---
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata: {name: db-ca, namespace: production}
+spec:
+  ca: {secretName: db-ca}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: {name: db-tls, namespace: production}
+spec:
+  secretName: db-tls
+  dnsNames: [db.production.svc]
+  issuerRef: {name: db-ca}
