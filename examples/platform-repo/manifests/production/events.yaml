@@ -256,7 +256,8 @@ data:
         wait $!
       done
       rm "$marker/start"
-      BOOTSTRAP_GATE=override is_recovery=''
+      # The override skips the wait for unknown members. It does not skip the protection of a survivor.
+      BOOTSTRAP_GATE=override is_recovery=$BOOTSTRAP_GATE_PEER
     }
 
     load

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: orders-logging-4964a3a089
+  name: orders-logging-3b05bd409a
   namespace: production
   labels:
     app.kubernetes.io/instance: orders
@@ -23,6 +23,19 @@ data:
           <pattern>%-5level [%thread] %date{ISO8601} %F:%L - %msg%n</pattern>
         </encoder>
       </appender>
+      <!-- The start script reads this file, to restart a server that has stopped after a write error. -->
+      <appender name="ERRORS" class="ch.qos.logback.core.FileAppender">
+        <file>/var/log/cassandra/storage-errors.log</file>
+        <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
+          <level>ERROR</level>
+        </filter>
+        <encoder>
+          <pattern>%.-40msg%nopex%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="org.apache.cassandra.service.StorageService">
+        <appender-ref ref="ERRORS"/>
+      </logger>
       <root level="INFO">
         <appender-ref ref="STDOUT"/>
       </root>
@@ -197,7 +210,8 @@ data:
         wait $!
       done
       rm "$marker/start"
-      BOOTSTRAP_GATE=override is_recovery=''
+      # The override skips the wait for unknown members. It does not skip the protection of a survivor.
+      BOOTSTRAP_GATE=override is_recovery=$BOOTSTRAP_GATE_PEER
     }
 
     load
@@ -525,6 +539,21 @@ spec:
             # Only a seed starts while all other nodes are down, and the seeds may have lost their disks.
             printf -v CASSANDRA_SEEDS %s "$CASSANDRA_SEEDS,$POD_IP"
           fi
+          # After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room: the shutdown
+          # flushes the memtables, so the next start does not need the commit log, which a full volume can tear.
+          errors=/var/log/cassandra/storage-errors.log
+          rm -f "$errors"
+          server=$BASHPID
+          while kill -0 "$server" 2>/dev/null && sleep 10; do
+            grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
+            read -r blocks size < <(stat -f -c '%a %S' /var/lib/cassandra) || continue
+            # Four segments of the commit log.
+            if [ $((blocks * size >> 20)) -ge 128 ]; then
+              echo "The server stopped after a write error, and the volume has room: restarting"
+              kill "$server"
+              break
+            fi
+          done &
           exec docker-entrypoint.sh cassandra -f
         ports:
         - name: cql
@@ -642,7 +671,7 @@ spec:
           sizeLimit: 256Mi
       - name: logging
         configMap:
-          name: orders-logging-4964a3a089
+          name: orders-logging-3b05bd409a
       - name: bootstrap-gate
         configMap:
           name: orders-gate
