@@ -33,6 +33,8 @@ class DestructiveAdviceTest {
             "For an empty database, see",
             // Below recover:, which names the survivor.
             "# Then delete the PVCs and pods of those members",
+            // The help of --delete-data.
+            "Also runs steps that delete data",
             "new members start with empty volumes");
 
     /** Reads the sources, because most advice is built only for the state that it is about. */

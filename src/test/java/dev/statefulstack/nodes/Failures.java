@@ -163,13 +163,17 @@ final class Failures {
             restartContainer(pods.get(0));
             // From 1.37 on, the controller of a Parallel set replaces an old pod as soon as it is not ready.
             scenario.eventually("the old pod is ready again, or replaced", () -> {
-                if (revision(pods.get(0)).equals(before)) {
+                if (isKept(pods.get(0), before)) {
                     kubectl("wait --for=condition=Ready --timeout=5s pod/" + pods.get(0));
                 }
             });
-            boolean isKept = revision(pods.get(0)).equals(before);
-            scenario.say(isKept ? "the old pod kept its configuration" : "Kubernetes replaced the old pod");
+            scenario.say(isKept(pods.get(0), before) ? "the old pod kept its configuration" : "Kubernetes replaced the old pod");
         });
+    }
+
+    private boolean isKept(String pod, String oldRevision) {
+        return revision(pod).equals(oldRevision)
+                && kubectl("get pod " + pod + " -o jsonpath={.metadata.deletionTimestamp}").isBlank();
     }
 
     private String revision(String pod) {
