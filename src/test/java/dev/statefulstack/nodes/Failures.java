@@ -167,13 +167,17 @@ final class Failures {
                     kubectl("wait --for=condition=Ready --timeout=5s pod/" + pods.get(0));
                 }
             });
-            scenario.say(isKept(pods.get(0), before) ? "the old pod kept its configuration" : "Kubernetes replaced the old pod");
+            scenario.say(
+                    isKept(pods.get(0), before)
+                            ? "the old pod kept its configuration"
+                            : "Kubernetes replaced the old pod");
         });
     }
 
     private boolean isKept(String pod, String oldRevision) {
         return revision(pod).equals(oldRevision)
-                && kubectl("get pod " + pod + " -o jsonpath={.metadata.deletionTimestamp}").isBlank();
+                && kubectl("get pod " + pod + " -o jsonpath={.metadata.deletionTimestamp}")
+                        .isBlank();
     }
 
     private String revision(String pod) {
