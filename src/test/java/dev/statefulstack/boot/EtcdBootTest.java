@@ -23,7 +23,7 @@ class EtcdBootTest {
 
     /**
      * Debian 12 has etcd 3.4.23, and {@code /livez} and {@code /readyz} came with 3.4.29 and 3.5.11; the older
-     * {@code /health} stands in for both, the only change to the manifests.
+     * {@code /health} stands in for both, and the corruption checks get their former names.
      */
     private static String manifests() throws IOException {
         return withOldProbes(Examples.yaml("etcd.jsh"));
@@ -32,7 +32,10 @@ class EtcdBootTest {
     static String withOldProbes(String yaml) {
         assertThat(yaml).contains("path: /livez").contains("path: /readyz");
         System.out.println("boot tests: etcd's probes ask /health, which Debian's 3.4 has, for /livez and /readyz");
-        return yaml.replace("path: /livez", "path: /health").replace("path: /readyz", "path: /health");
+        return yaml.replace("path: /livez", "path: /health")
+                .replace("path: /readyz", "path: /health")
+                .replace("--feature-gates=InitialCorruptCheck=", "--experimental-initial-corrupt-check=")
+                .replace("--corrupt-check-time=", "--experimental-corrupt-check-time=");
     }
 
     @Test
