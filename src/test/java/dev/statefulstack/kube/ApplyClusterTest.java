@@ -30,7 +30,8 @@ class ApplyClusterTest {
             [[ $call == *' exec '* ]] || "$REAL_KUBECTL" "$@" || exit
             if [[ -n $SIGNAL_AFTER && $call =~ $SIGNAL_AFTER ]] && mkdir signalled 2>/dev/null; then
               kill "-$SIGNAL" "$PPID"
-              sleep 1
+              # The call does not return, or a slow machine would let apply begin the next step.
+              while kill -0 "$PPID" 2>/dev/null; do sleep 0.2; done
             fi
             """;
 
