@@ -782,6 +782,15 @@
             <configuration>
               <doclint>reference,syntax,html</doclint>
               <detectOfflineLinks>false</detectOfflineLinks>
+              <!-- The internal types come from the jar: as sources that are not documented, they crash the doclet. -->
+              <legacyMode>true</legacyMode>
+              <additionalDependencies>
+                <additionalDependency>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </additionalDependency>
+              </additionalDependencies>
               <!-- The public types without @Internal. PublicApiTest compares the two. -->
               <sourceFileIncludes>
                 <include>dev/statefulstack/Changes.java</include>
