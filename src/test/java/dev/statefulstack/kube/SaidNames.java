@@ -82,7 +82,7 @@ record SaidNames(String stack, String namespace, List<DnsRecord> records) {
         for (String answer : record.answers()) {
             if (answer.startsWith("Service ")) {
                 addresses.add(services.get(answer.substring("Service ".length())));
-            } else if (answer.endsWith(" pods that are ready")) {
+            } else if (answer.matches("\\d+ pods? that (is|are) ready")) {
                 addresses.addAll(backends.values());
                 assertThat(answer).startsWith(addresses.size() + " ");
             } else if (answer.contains("<dashed-address>")) {
