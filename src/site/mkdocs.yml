@@ -90,6 +90,8 @@ nav:
   - Systems:
       - Kafka: kafka.md
       - PostgreSQL: postgresql.md
+      - "PostgreSQL: major upgrade": postgresql-upgrade.md
+      - "PostgreSQL: undo a mistake": postgresql-recovery.md
       - RabbitMQ: rabbitmq.md
       - Valkey and Redis: valkey.md
       - Cassandra: cassandra.md

@@ -319,6 +319,3 @@ def main() -> None:
             print("the logins are up to date")
             return
     sys.exit("the declared logins have changed; the next attempt reads them again")
-
-
-main()

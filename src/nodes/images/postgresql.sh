@@ -2,6 +2,10 @@
 . "$here/images/postgresql-layout.sh"
 postgresql sid 18
 
+# 17.12 gives every column the option pg_attver, which the earlier 18.6 rejects. Until Debian has a later 18, pg_upgrade works between
+# the two only if pg_dump leaves out the columns' options. Both strings have the same length.
+if [ "${version:?}" = 18.6 ]; then LC_ALL=C sed -i 's/a\.attoptions/NULL::text[]/g' server/usr/lib/postgresql/18/bin/pg_dump; fi
+
 # The published image has Ubuntu 22.04's Python. Its compiled libraries come from conda-forge too, and the others from Debian.
 install_python() {
   command -v micromamba >/dev/null || { echo 'the image of PostgreSQL needs micromamba, to install Python 3.10'; return 1; }

@@ -10,7 +10,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
@@ -121,7 +120,7 @@ final class BackupChange {
         Spot spot = scripts.spot("data", BackupPaths.SETTINGS);
         if (!old.location().equals(now.location())) {
             List<Action> commands = agentsHave(now, cronJob);
-            commands.addAll(backUp(cronJob, "-new-location"));
+            commands.addAll(Actions.runOnce(cronJob, "-new-location"));
             verdicts.add(
                     Effect.AT_RISK,
                     MOVED,
@@ -173,20 +172,6 @@ final class BackupChange {
         return waits;
     }
 
-    /** Runs the CronJob once, and waits for the Job. */
-    private static List<Action> backUp(Document cronJob, String suffix) {
-        String base = cronJob.name();
-        String name = base.substring(0, Math.min(base.length(), Names.LABEL - suffix.length())) + suffix;
-        Document job = Actions.jobOf(cronJob, name);
-        return List.of(
-                Actions.delete(job, "--ignore-not-found"),
-                Actions.call(job, "create", "job", name, "--from=cronjob/" + base)
-                        .doneIf("already exists"),
-                // A resumed run creates the Job again if it has vanished.
-                Actions.await(job, "wait", "--for=condition=Complete", "--timeout=23h", "job/" + name)
-                        .needingPrevious());
-    }
-
     private void backUpFirst(Document cronJob) {
         Risk risk = risk(cronJob.stackId());
         if (risk == null) {
@@ -205,7 +190,9 @@ final class BackupChange {
                 FIRST,
                 risk.object().spot(),
                 risk.why(),
-                isAllowed ? Remedy.steps() : Remedy.steps().first("Take a backup.", backUp(cronJob, "-before-change")));
+                isAllowed
+                        ? Remedy.steps()
+                        : Remedy.steps().first("Take a backup.", Actions.runOnce(cronJob, "-before-change")));
     }
 
     /** Returns null if the change does not risk the data of the stack. */

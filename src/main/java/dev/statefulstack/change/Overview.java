@@ -203,6 +203,10 @@ final class Overview {
         }
         for (Verdict verdict : change.verdicts()) {
             verdict.remedy().stop().forEach(stop -> rollouts.remove(String.valueOf(stop.target())));
+            verdict.remedy().justBefore().stream()
+                    .flatMap(step -> step.actions().stream())
+                    .filter(Action::beginsDowntime)
+                    .forEach(stop -> rollouts.remove(String.valueOf(stop.target())));
         }
         return rollouts.values();
     }

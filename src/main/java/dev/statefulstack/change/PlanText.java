@@ -122,7 +122,8 @@ public final class PlanText {
     }
 
     private static boolean destroys(Action action) {
-        return action.impact().compareTo(Action.Impact.ENDS_ROLLBACK) >= 0
+        return (action.impact().compareTo(Action.Impact.ENDS_ROLLBACK) >= 0
+                        && !(action.operation() instanceof Operation.RunJob))
                 || (action.operation() instanceof Operation.Call call
                         && call.arguments().get(0).equals("delete"));
     }

@@ -68,13 +68,13 @@ public final class Remedy {
     }
 
     /** Adds a step before those of all other verdicts. */
-    Remedy first(String title, List<Action> commands) {
+    public Remedy first(String title, List<Action> commands) {
         isFirst = true;
         return before(title, commands);
     }
 
     /** Adds a step after the preparations of all verdicts, which may need running pods. Without commands, it adds none. */
-    void justBefore(String title, List<Action> commands) {
+    public void justBefore(String title, List<Action> commands) {
         if (!commands.isEmpty()) {
             justBefore.add(new Step(title, commands));
         }
@@ -123,15 +123,14 @@ public final class Remedy {
             keepVolumes(old, "whenScaled", "is scaled to zero");
         }
         notes.add("All pods of " + old.document() + " stop first, and then start with the new settings.");
-        stop.add(Actions.call(old.document(), "scale", "statefulset/" + old.name(), "--replicas=0")
-                .disrupting());
+        stop.add(Actions.scale(old, 0).disrupting());
         stop.add(Actions.gone(old, old.pods()));
         return then(Actions.rolled(set.after()));
     }
 
     /** Scales a StatefulSet up again after {@link #stopFirst}. */
     Remedy startAgain(Workload set) {
-        start.add(Actions.call(set.document(), "scale", "statefulset/" + set.name(), "--replicas=" + set.replicas()));
+        start.add(Actions.scale(set, set.replicas()));
         return this;
     }
 
@@ -226,7 +225,7 @@ public final class Remedy {
     }
 
     /** Applying the object makes it unavailable, for this reason; empty if it does not. */
-    Remedy withDowntime(String reason) {
+    public Remedy withDowntime(String reason) {
         downtime = reason;
         return this;
     }

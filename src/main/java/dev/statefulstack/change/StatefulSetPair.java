@@ -54,6 +54,15 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
         return after.isInPhase();
     }
 
+    /** Returns the fields of the spec that differ, apart from the containers' images. */
+    public List<String> changesBesidesImages() {
+        return Comparison.of(before.document(), after.document()).found().stream()
+                .filter(difference ->
+                        difference.startsWith("spec") && !difference.path(0).endsWith("].image"))
+                .map(difference -> difference.path(0))
+                .toList();
+    }
+
     /** How many of the old members are left. */
     public int keptPods() {
         return before.replicas() - removedPods().size();

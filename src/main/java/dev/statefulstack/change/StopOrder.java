@@ -10,7 +10,6 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -81,7 +80,7 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
 
     private static List<Action> stopDeployments(List<Workload> deployments) {
         List<Action> actions = new ArrayList<>();
-        deployments.forEach(each -> actions.add(scale(each, 0)));
+        deployments.forEach(each -> actions.add(Actions.scale(each, 0)));
         for (Workload each : deployments) {
             actions.add(Actions.rolled(each.document()));
             // A Deployment's status leaves out the pods that are terminating.
@@ -95,7 +94,10 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
         for (StatefulSetPair set : sets) {
             Workload old = set.before();
             boolean losesData = old.hasPersistentVolumes() ? old.losesVolumesWhenScaled() : isServer(old);
-            actions.add(losesData ? scale(old, 0).deletingData() : scale(old, 0).disrupting());
+            actions.add(
+                    losesData
+                            ? Actions.scale(old, 0).deletingData()
+                            : Actions.scale(old, 0).disrupting());
         }
         sets.forEach(set -> actions.add(Actions.gone(set.before(), set.before().pods())));
         return actions;
@@ -141,7 +143,8 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
             return;
         }
         List<Action> actions = new ArrayList<>();
-        servers.forEach(set -> actions.add(scale(set.before(), set.after().replicas())));
+        servers.forEach(
+                set -> actions.add(Actions.scale(set.before(), set.after().replicas())));
         servers.forEach(set -> actions.addAll(Actions.rolled(set.after())));
         remedy.justBefore("Start " + names(servers) + " before the clients, CronJobs and alerts.", actions);
     }
@@ -161,15 +164,6 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
                 .map(system -> system.shutdown(set))
                 .findFirst()
                 .orElse(Shutdown.TOGETHER);
-    }
-
-    private static Action scale(Workload workload, int replicas) {
-        Document document = workload.document();
-        return Actions.call(
-                document,
-                "scale",
-                document.kind().toLowerCase(Locale.ROOT) + "/" + workload.name(),
-                "--replicas=" + replicas);
     }
 
     private static String stack(StatefulSetPair set) {

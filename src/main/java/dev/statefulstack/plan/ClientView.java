@@ -144,6 +144,20 @@ public final class ClientView implements Env.Source {
                 : new ClientView(host, hosts, ports, port, namespace, isSecure, any -> needs.with(reads));
     }
 
+    /**
+     * Returns the connection details of PostgreSQL's pooler.
+     *
+     * @throws IllegalStateException unless this is the primary of a PostgreSQL stack that calls {@code pooler()}
+     */
+    public ClientView pooled() {
+        SqlAddresses pooled = sql().pooled();
+        if (pooled == null) {
+            throw new IllegalStateException(
+                    this + " has no pooler; call .pooler() on the stack, which pools connections to the primary");
+        }
+        return new ClientView(host, hosts, ports, port, namespace, isSecure, any -> needs.with(pooled));
+    }
+
     private String url(String database, String parameters) {
         if (database == null || database.isEmpty()) {
             throw new IllegalArgumentException("a URL for " + this + " needs a database name");

@@ -69,6 +69,9 @@ public record Labels(
     /** The annotation of a stopped StatefulSet or Deployment. Its value is the number of replicas with which it starts again. */
     public static final String STOPPED_REPLICAS = PREFIX + "stopped-replicas";
 
+    /** The annotation of a LoadBalancer Service with its DNS name, which the servers' certificate needs. */
+    public static final String EXTERNAL_HOST = PREFIX + "external-host";
+
     /** The pod annotation that triggers a rolling restart when the configuration changes. */
     public static final String CONFIG_CHECKSUM = "statefulstack.dev/config-checksum";
 

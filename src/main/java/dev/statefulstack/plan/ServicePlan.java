@@ -39,12 +39,23 @@ public record ServicePlan(
      * @param nodePort the node port; null for a LoadBalancer
      * @param keepsClientAddress whether to preserve the client's source IP; nodes without a member then drop the traffic
      * @param annotations the Service's annotations, such as those for load balancer and DNS controllers
+     * @param sourceRanges the only addresses that may connect, in CIDR notation; empty for all
      */
     public record ExternalExposure(
             @Nullable String member,
             @Nullable Integer nodePort,
             boolean keepsClientAddress,
-            Map<String, String> annotations) {
+            Map<String, String> annotations,
+            List<String> sourceRanges) {
+        /** For clients with any address. */
+        public ExternalExposure(
+                @Nullable String member,
+                @Nullable Integer nodePort,
+                boolean keepsClientAddress,
+                Map<String, String> annotations) {
+            this(member, nodePort, keepsClientAddress, annotations, List.of());
+        }
+
         public ExternalExposure {
             annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));
         }
@@ -60,6 +71,11 @@ public record ServicePlan(
     /** Creates a cluster-internal Service. */
     public ServicePlan(String name, Kind kind, PodRole role, List<Port> ports) {
         this(name, kind, role, ports, null, false);
+    }
+
+    /** Returns the only addresses outside the Kubernetes cluster that may connect; empty if the Service sets no such limit. */
+    public List<String> sourceRanges() {
+        return external == null ? List.of() : external.sourceRanges();
     }
 
     public ServicePlan ipv6Only() {

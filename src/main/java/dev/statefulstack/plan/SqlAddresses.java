@@ -10,7 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param jdbc the parameters of a JDBC URL
  * @param libpq the parameters of a libpq URI
  * @param reads the addresses for read-only clients; null if these are the read-only addresses
+ * @param pooled the addresses of the connection pooler; null if there is none in front of these
  */
 @Internal
 public record SqlAddresses(
-        String hosts, String jdbc, String libpq, @Nullable SqlAddresses reads) {}
+        String hosts,
+        String jdbc,
+        String libpq,
+        @Nullable SqlAddresses reads,
+        @Nullable SqlAddresses pooled) {
+    /** Returns a copy with these alternatives. */
+    public SqlAddresses with(SqlAddresses forReads, @Nullable SqlAddresses ofPooler) {
+        return new SqlAddresses(hosts, jdbc, libpq, forReads, ofPooler);
+    }
+}

@@ -1,6 +1,6 @@
 package dev.statefulstack.postgresql;
 
-import java.util.List;
+import dev.statefulstack.plan.IpAddresses;
 import org.jspecify.annotations.Nullable;
 
 /** The address and the netmask of a line of {@code pg_hba.conf}. */
@@ -69,14 +69,6 @@ final class HbaAddress {
         int lastColon = host.lastIndexOf(':');
         String tail = host.substring(lastColon + 1);
         boolean endsWithIpv4 = tail.matches("(\\d+\\.){3}\\d+") && isIpv4(tail);
-        List<String> halves = List.of((endsWithIpv4 ? host.substring(0, lastColon + 1) + "0:0" : host).split("::", -1));
-        int groups = 0;
-        for (String half : halves) {
-            if (!half.matches("(\\p{XDigit}{1,4}(:\\p{XDigit}{1,4}){0,7})?")) {
-                return false;
-            }
-            groups += half.isEmpty() ? 0 : half.split(":", -1).length;
-        }
-        return halves.size() == 1 ? groups == 8 : halves.size() == 2 && groups < 8;
+        return IpAddresses.ipv6(endsWithIpv4 ? host.substring(0, lastColon + 1) + "0:0" : host) != null;
     }
 }

@@ -68,7 +68,7 @@ public final class Patroni {
             .stoppingToSecure(member -> member.variable(ETCD) == null || EtcdAccess.authenticates(member)
                     ? ""
                     : "the leader lock moves to the keys of its login in etcd")
-            .comparing(PatroniChange::check, Rule.in(PatroniChange.class))
+            .comparing(PatroniChange::check, Rule.in(PatroniChange.class, ExtensionChange.class, MajorUpgrade.class))
             .health(server -> runsIn(server.container()) ? PatroniHealth.of(server) : PostgreSql.health(server))
             .healthChecks(PostgreSqlSessions::of)
             .administration(new PostgreSqlAdministration())
@@ -77,11 +77,16 @@ public final class Patroni {
             .recovery(PatroniRecovery::commands)
             // patroni/patroni patroni/ha.py _run_cycle. The other members have another database, so they are no copy of
             // this one.
-            .fatalMessages(new FatalMessage(
-                    "system ID mismatch, node .* belongs to a different cluster",
-                    "the volume holds a different database than the one registered in Patroni's DCS, and may be its only copy. Keep it,"
-                            + " and do not run patronictl reinit. 'Most disks are lost' on the page of day-2 operations shows how"
-                            + " to recover it"))
+            .fatalMessages(
+                    new FatalMessage(
+                            "system ID mismatch, node .* belongs to a different cluster",
+                            "the volume holds a different database than the one registered in Patroni's DCS, and may be its only copy. Keep it,"
+                                    + " and do not run patronictl reinit. 'Most disks are lost' on the page of day-2 operations shows how"
+                                    + " to recover it"),
+                    // member.py exits with it.
+                    new FatalMessage(
+                            "data directory was initialized by PostgreSQL version [0-9]+, and the image has",
+                            MajorUpgrade.WRONG_IMAGE))
             .projectDefaults("", ".synchronousReplication()")
             .otherImages(SPILO)
             .check(new PatroniCheck());

@@ -57,6 +57,11 @@ final class PatroniChange {
             "the servers accept either only TLS or only plaintext connections, so a client that requires the other is rejected",
             "PostgreSQL: the pg_hba.conf file, sslmode");
 
+    private static final Rule POOLER = Rule.info(
+            "postgres-pooler-changed",
+            "the pooler must work for as long as applications connect through it",
+            "statefulstack");
+
     private final StatefulSetPair set;
     private final Versions versions;
     private final Verdicts verdicts;
@@ -97,6 +102,8 @@ final class PatroniChange {
             }
             return;
         }
+        ExtensionChange.check(set, versions, verdicts);
+        pooler(now);
         if (!dcs(old).equals(dcs(now))) {
             add(
                     Effect.AT_RISK,
@@ -134,6 +141,12 @@ final class PatroniChange {
         if (was == null || was.major() < 9 || was.major() == is.major()) {
             return true;
         }
+        Server old = Patroni.ofStack(set.before());
+        Server now = Patroni.ofStack(set.after());
+        if (old != null && now != null && is.major() > was.major()) {
+            new MajorUpgrade(set, old, now, versions).addTo(verdicts, "postgresql " + was + " -> " + is);
+            return false;
+        }
         add(
                 Effect.AT_RISK,
                 SystemSpec.VERSION_REFUSED,
@@ -141,8 +154,43 @@ final class PatroniChange {
                 // After pg_upgrade, Patroni's DCS and the standbys would still belong to the old cluster.
                 Remedy.fix("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
                         + ". Create a new StatefulSet with another name and " + is
-                        + ", and copy each database into it with pg_dump and pg_restore"));
+                        + ", and copy each database into it with pg_dump and pg_restore"
+                        + (old == null ? "" : ". If the data was never upgraded, roll back with kubectl apply")));
         return false;
+    }
+
+    private void pooler(Server server) {
+        String name = Pooler.name(set.after().name());
+        versions.pairs().stream()
+                .filter(pair -> !pair.isKept()
+                        && pair.kind().equals("Deployment")
+                        && pair.name().equals(name))
+                .filter(pair ->
+                        pair.document().stackId().equals(set.after().document().stackId())
+                                && set.after().replicas() > 0)
+                .forEach(pair -> {
+                    if (pair.before() == null) {
+                        verdicts.add(
+                                Effect.CREATED,
+                                POOLER,
+                                pair.spot(),
+                                "the applications follow when it is ready",
+                                Remedy.steps().then(List.of(Actions.rolled(pair.document()))));
+                    } else {
+                        verdicts.add(
+                                Effect.IN_PLACE,
+                                POOLER,
+                                pair.spot(),
+                                "its user " + Pooler.USER + " can still log in",
+                                Remedy.steps()
+                                        .after(
+                                                "Disable the user of the removed pooler.",
+                                                sql(
+                                                        server,
+                                                        "ALTER ROLE " + quoted(Pooler.USER)
+                                                                + " NOLOGIN PASSWORD NULL")));
+                    }
+                });
     }
 
     private void takeOver(Server now) {
@@ -213,7 +261,7 @@ final class PatroniChange {
         return claims;
     }
 
-    private static String selector(Server server) {
+    static String selector(Server server) {
         return Patroni.SCOPE_LABEL + "=" + server.env(Patroni.SCOPE);
     }
 
@@ -414,24 +462,27 @@ final class PatroniChange {
         List<String> kept = set.before().pods();
         kept.removeAll(set.removedPods());
         String pod = kept.get(kept.size() - 1);
-        String stays = "patronictl list -f tsv | grep -w Leader | cut -f 2 | grep -x -e "
-                + String.join(" -e ", kept.stream().map(KubectlText::word).toList());
-        // patronictl exits with 0 even after a failed switchover.
         return Remedy.steps()
                 .before(
                         "If the primary is among the members to be removed, switch over to " + pod
                                 + " with patronictl switchover.",
-                        server == null
-                                ? List.of()
-                                : List.of(Actions.exec(
-                                                set.before(),
-                                                pod,
-                                                server.text("name"),
-                                                "sh",
-                                                "-c",
-                                                "stays() { " + stays
-                                                        + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }")
-                                        .disrupting()))
+                        server == null ? List.of() : List.of(keepPrimaryAmong(server, kept)))
                 .withoutVolumes(set);
+    }
+
+    /** Switches over to the last of the pods, unless one of them is the primary. */
+    static Action keepPrimaryAmong(Server server, List<String> pods) {
+        String stays = "patronictl list -f tsv | grep -w Leader | cut -f 2 | grep -x -e "
+                + String.join(" -e ", pods.stream().map(KubectlText::word).toList());
+        // patronictl exits with 0 even after a failed switchover.
+        return Actions.exec(
+                        server.set(),
+                        pods.get(pods.size() - 1),
+                        server.text("name"),
+                        "sh",
+                        "-c",
+                        "stays() { " + stays
+                                + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }")
+                .disrupting();
     }
 }

@@ -48,6 +48,9 @@ final class PatroniCredentials {
                         .reloadedWithin(RELOAD_SECONDS)
                         .generated(Format.PASSWORD)
                         .ofClients(),
+                Credential.of("password of the pooler", Read.JOB)
+                        .files(Pooler.PASSWORD)
+                        .generated(Format.PASSWORD),
                 Credential.of("certificate", Read.RELOAD)
                         .files(PostgreSqlConfig.TLS_FOLDER + "/tls.crt", PostgreSqlConfig.TLS_FOLDER + "/tls.key")
                         .generated(Format.CERTIFICATE)

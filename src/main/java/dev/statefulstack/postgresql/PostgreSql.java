@@ -29,7 +29,7 @@ public final class PostgreSql {
 
     private static final int NEW_LAYOUT_SINCE = 18;
 
-    static final String OTHER_MAJOR =
+    private static final String OTHER_MAJOR =
             "the image's major version differs from the data's. Roll back to the old tag. To upgrade, dump all"
                     + " data to a file with pg_dumpall, start the new version as another StatefulSet, and restore the"
                     + " file with psql";
@@ -62,7 +62,9 @@ public final class PostgreSql {
             .logMessages(PostgreSqlLogs.TOO_MANY_CLIENTS)
             .fatalMessages(
                     // postgres/postgres miscinit.c ValidatePgVersion.
-                    new FatalMessage("data directory was initialized by PostgreSQL version", OTHER_MAJOR),
+                    new FatalMessage(
+                            "data directory was initialized by PostgreSQL version(?! [0-9]+, and the image has)",
+                            OTHER_MAJOR),
                     // postgres/postgres initdb.c warn_on_mount_point.
                     new FatalMessage(
                             "It contains a lost.found directory",

@@ -8,7 +8,6 @@ import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
-import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 import java.util.EnumSet;
 import java.util.List;
@@ -73,10 +72,7 @@ final class PostgreSqlBackup {
 
     /** An extension may need its library to replay the WAL, or to open a session. */
     private static String recoveryConfig(Settings settings) {
-        String libraries = "";
-        for (KeyValue line : settings.options().values(PostgreSqlStack.CONFIG)) {
-            libraries = line.key().equals("shared_preload_libraries") ? line.value() : libraries;
-        }
+        String libraries = Extension.preloaded(settings.options());
         return "shared_preload_libraries = '" + libraries.replace("\\", "\\\\").replace("'", "''") + "'\n";
     }
 }

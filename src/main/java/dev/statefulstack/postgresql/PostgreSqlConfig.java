@@ -174,8 +174,7 @@ final class PostgreSqlConfig {
     private Map<String, String> parameters() {
         long memory = megabytes(settings.resources().memory());
         long disk = megabytes(settings.storageSize());
-        Map<String, String> custom = new TreeMap<>();
-        options.values(PostgreSqlStack.CONFIG).forEach(line -> custom.put(line.key(), line.value()));
+        Map<String, String> custom = custom(options);
         long connections = Long.parseLong(custom.getOrDefault("max_connections", "100"));
         Map<String, String> all = new TreeMap<>();
         all.put("shared_buffers", size(memory / 4, 1));
@@ -187,8 +186,6 @@ final class PostgreSqlConfig {
         all.put("max_slot_wal_keep_size", size(disk / 4, 80));
         // A node may have huge pages that the pod must not use.
         all.put("huge_pages", "off");
-        // The default image would load Timescale's extensions, and no other image could then start on the data.
-        all.put("shared_preload_libraries", "");
         all.put("unix_socket_directories", RUN);
         if (mode.clientTls().acceptsTls()) {
             all.put("ssl", "on");
@@ -201,8 +198,22 @@ final class PostgreSqlConfig {
         if (settings.backup() != null) {
             PostgreSqlBackup.addTo(all);
         }
+        if (settings.isExternal()) {
+            // Load balancers drop a connection that is idle for some minutes.
+            all.put("tcp_keepalives_idle", "60");
+        }
+        Extension.of(options).forEach(extension -> extension.addTo(all));
         all.putAll(custom);
+        // Even if empty: the default image would load Timescale's extensions, and no other image could then start.
+        all.put(Extension.PRELOAD, Extension.preloaded(options));
         return all;
+    }
+
+    /** Returns the parameters of {@code config}. */
+    static Map<String, String> custom(Options options) {
+        Map<String, String> custom = new TreeMap<>();
+        options.values(PostgreSqlStack.CONFIG).forEach(line -> custom.put(line.key(), line.value()));
+        return custom;
     }
 
     private static String size(long megabytes, long least) {

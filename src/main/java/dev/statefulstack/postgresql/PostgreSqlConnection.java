@@ -3,6 +3,7 @@ package dev.statefulstack.postgresql;
 import static dev.statefulstack.plan.Framework.QUARKUS;
 import static dev.statefulstack.plan.Framework.SPRING_BOOT;
 
+import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Connection;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -13,6 +14,7 @@ import java.util.function.UnaryOperator;
  */
 final class PostgreSqlConnection {
     private static final String JDBC_URL = "JDBC_URL";
+    private static final String DIRECT = "DIRECT_";
     private static final String SPRING_URL = "spring.datasource.url";
     private static final String QUARKUS_URL = "quarkus.datasource.jdbc.url";
 
@@ -20,10 +22,10 @@ final class PostgreSqlConnection {
 
     static Connection of(Connection common) {
         String login = common.login().name();
-        Connection plain =
-                withUrls(common.withHostAndPort().with("DATABASE", PostgreSqlLogins.database(login)), "", login);
+        Connection plain = withUrls(
+                common.withHostAndPort().with("DATABASE", PostgreSqlLogins.database(login)), common.view(), "", login);
         for (String name : common.sharedData()) {
-            plain = withUrls(plain, prefix(name), name);
+            plain = withUrls(plain, common.view(), prefix(name), name);
         }
         UnaryOperator<String> url = name -> "$(" + common.variable(prefix(name) + JDBC_URL) + ")";
         return plain.pass(SPRING_BOOT, SPRING_URL, JDBC_URL)
@@ -34,17 +36,35 @@ final class PostgreSqlConnection {
                 .withOwnDataIn(QUARKUS, QUARKUS_URL, url);
     }
 
+    /**
+     * Migrations get the primary's own address, because their locks and settings outlast a transaction. Quarkus has no such property for
+     * Liquibase, which locks with a table.
+     */
+    static Connection pooled(Connection common) {
+        Connection pooled =
+                of(Connection.of(common.server(), common.login(), common.view().pooled()));
+        return withUrls(pooled, common.view(), DIRECT, common.login().name())
+                .pass(SPRING_BOOT, "spring.flyway.url", DIRECT + JDBC_URL)
+                .pass(SPRING_BOOT, "spring.flyway.user", Connection.USERNAME)
+                .pass(SPRING_BOOT, "spring.flyway.password", Connection.PASSWORD)
+                .pass(SPRING_BOOT, "spring.liquibase.url", DIRECT + JDBC_URL)
+                .pass(SPRING_BOOT, "spring.liquibase.user", Connection.USERNAME)
+                .pass(SPRING_BOOT, "spring.liquibase.password", Connection.PASSWORD)
+                .pass(QUARKUS, "quarkus.flyway.jdbc-url", DIRECT + JDBC_URL)
+                .passCredentials(QUARKUS, "quarkus.flyway.");
+    }
+
     /** The URLs of a granted database have this before their suffix. */
     private static String prefix(String name) {
         return "GRANT_" + name.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT) + "_";
     }
 
-    private static Connection withUrls(Connection connection, String prefix, String name) {
+    private static Connection withUrls(Connection connection, ClientView view, String prefix, String name) {
         String database = PostgreSqlLogins.database(name);
         String ca =
                 connection.has(Connection.CA_FILE) ? "&sslrootcert=" + connection.reference(Connection.CA_FILE) : "";
         return connection
-                .with(prefix + Connection.URL, connection.view().libpqUrl(database) + ca)
-                .with(prefix + JDBC_URL, connection.view().jdbcUrl(database) + ca);
+                .with(prefix + Connection.URL, view.libpqUrl(database) + ca)
+                .with(prefix + JDBC_URL, view.jdbcUrl(database) + ca);
     }
 }

@@ -26,8 +26,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** The Job that maintains the logins, their databases, and the exporter's user. */
+/** The Job that maintains the logins, their databases and extensions, and the users of the exporter and the pooler. */
 final class PostgreSqlLogins {
     static final Set<String> RESERVED = Collections.unmodifiableSet(new TreeSet<>(
             List.of(PostgreSqlConfig.SUPERUSER, PostgreSqlConfig.STANDBY, "public", "none", "template0", "template1")));
@@ -42,9 +43,14 @@ final class PostgreSqlLogins {
 
     private static final String PROGRAM = "reconcile.py";
 
+    /** It imports {@link #PROGRAM}. Stacks that need none of it keep their bytes, and so their completed Job. */
+    private static final String EXTENDED_PROGRAM = "reconcile_more.py";
+
+    static final String STATE = "state.json";
+
     static final OwnedData DATABASES = new OwnedData(
             "database",
-            "state.json",
+            STATE,
             Pattern.compile("\"database\":\\s*\"([a-z0-9-]+)\""),
             container -> Patroni.SPEC.runs(container),
             name -> List.of("sh", Patroni.FOLDER + "primary.sh", "psql", "-c", "DROP DATABASE \"" + name + "\""));
@@ -66,12 +72,23 @@ final class PostgreSqlLogins {
         return login;
     }
 
+    private boolean isExtended() {
+        return Pooler.isIn(settings) || !Extension.of(settings.options()).isEmpty();
+    }
+
+    /** Returns null if the Job would have nothing to do. */
+    @Nullable
     DesiredState desiredState(Plan plan) {
+        if (!mode.managesRoles() && security.logins().isEmpty() && !isExtended()) {
+            return null;
+        }
         Map<String, String> files = new TreeMap<>();
-        files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill());
-        files.put("state.json", state());
+        files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill() + (isExtended() ? "" : "\n\nmain()\n"));
+        String program = isExtended() ? EXTENDED_PROGRAM : PROGRAM;
+        files.putIfAbsent(program, Template.load("postgresql/" + program).fill());
+        files.put(STATE, state());
         return new DesiredState(
-                client(plan.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
+                client(plan.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(program)));
     }
 
     private String state() {
@@ -98,7 +115,7 @@ final class PostgreSqlLogins {
                 .map(Database::name)
                 .sorted()
                 .toList();
-        return Json.write(Json.object(
+        Map<String, @Nullable Object> state = Json.object(
                 "adminPassword",
                 SecurePaths.ADMIN_PASSWORD,
                 "members",
@@ -114,7 +131,17 @@ final class PostgreSqlLogins {
                 "databases",
                 databases,
                 "closesAll",
-                mode.restrictsAccess()));
+                mode.restrictsAccess());
+        if (isExtended()) {
+            state.put("pooler", Pooler.isIn(settings) ? Json.object(Pooler.USER, Pooler.PASSWORD) : Json.object());
+            state.put(
+                    "extensions",
+                    Extension.of(settings.options()).stream()
+                            .map(each -> Json.object(
+                                    "in", each.database(), "name", each.name(), "libraries", each.libraries()))
+                            .toList());
+        }
+        return Json.write(state);
     }
 
     private AdminClient client(Group members) {
@@ -132,6 +159,9 @@ final class PostgreSqlLogins {
         }
         if (hasMonitoringUser) {
             files.add(security.monitoringFiles());
+        }
+        if (Pooler.isIn(settings)) {
+            files.add(Pooler.passwordFile(settings));
         }
         Container container = new Container(
                 DesiredState.JOB,

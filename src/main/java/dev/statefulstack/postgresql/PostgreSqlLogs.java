@@ -45,7 +45,7 @@ final class PostgreSqlLogs {
             LogMessage.of(
                             "data directory was initialized by PostgreSQL version",
                             Fact.cause("its data was initialized by another major version of PostgreSQL")
-                                    .why(PostgreSql.OTHER_MAJOR))
+                                    .why(MajorUpgrade.WRONG_IMAGE))
                     .until(IS_RUNNING),
             LogMessage.of(
                             "FATAL: +(could not (access file|load library)|configuration file .* contains errors)",

@@ -3,6 +3,7 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Identity;
@@ -144,12 +145,12 @@ final class PostgreSqlPlanner {
         config.passwords().forEach((role, password) -> users.put(role, new ClientNeeds.User(null, password)));
         users.remove(PostgreSqlConfig.STANDBY);
         String port = ":" + Patroni.SQL_PORT;
+        SqlAddresses pooled = Pooler.isIn(settings)
+                ? addresses(settings.dns().service(Pooler.name(settings.name())) + ":" + Pooler.PORT, "any", "any")
+                : null;
         return ClientNeeds.of(SQL, tls, users, "call .secure() or .tls(secret) to encrypt, .login(name) for a user")
-                .with(addresses(
-                        String.join(port + ",", primaryHosts()) + port,
-                        "primary",
-                        "read-write",
-                        addresses(settings.dns().service(reads) + port, "any", "any", null)));
+                .with(addresses(String.join(port + ",", primaryHosts()) + port, "primary", "read-write")
+                        .with(addresses(settings.dns().service(reads) + port, "any", "any"), pooled));
     }
 
     /** Returns the primary's Service, or all members if there is none. */
@@ -164,12 +165,13 @@ final class PostgreSqlPlanner {
     }
 
     /** Without a timeout, libpq waits for a dead node until the kernel gives up. */
-    private SqlAddresses addresses(String hosts, String jdbc, String libpq, @Nullable SqlAddresses forReads) {
+    private SqlAddresses addresses(String hosts, String jdbc, String libpq) {
         String verify = tls == null ? "" : "&sslmode=verify-full";
         return new SqlAddresses(
                 hosts,
                 "targetServerType=" + jdbc + verify,
                 "target_session_attrs=" + libpq + "&connect_timeout=5" + verify,
-                forReads);
+                null,
+                null);
     }
 }

@@ -84,6 +84,25 @@ final class PostgreSqlSignals {
                     "max by (datname) (pg_database_size_bytes{$own,datname!~\"template.*\"})"),
             Panel.ofPods("Size of the WAL", Unit.BYTES, "pg_wal_size_bytes{$own}"));
 
+    private static final Alert POOL_EXHAUSTED = Alert.warning(
+            "PoolExhausted",
+            5,
+            "pgbouncer_pools_client_maxwait_seconds{$own} > 1",
+            "Clients of {{ $labels.database }} wait for a connection in the pooler.",
+            "Their queries are slow or time out. Look for long transactions, or raise default_pool_size with .poolerConfig(...).");
+
+    private static final List<Panel> POOLER_PANELS = List.of(
+            Panel.by(
+                    "database",
+                    "Clients of the pooler",
+                    Unit.NUMBER,
+                    "pgbouncer_pools_client_active_connections{$own}"),
+            Panel.by(
+                    "database",
+                    "Clients that wait in the pooler",
+                    Unit.NUMBER,
+                    "pgbouncer_pools_client_waiting_connections{$own}"));
+
     private static final String IMAGE = "quay.io/prometheuscommunity/postgres-exporter:v0.19.1";
     private static final String PASSWORD = "/etc/exporter/password";
 
@@ -111,7 +130,12 @@ final class PostgreSqlSignals {
         if (settings.backup() != null) {
             alerts.add(PostgreSqlBackup.ARCHIVE_FAILS);
         }
-        return new Signals("PostgreSQL", alerts, PANELS, exporters, List.of(PostgreSqlPlanner.API), BEFORE_TLS, tls);
+        List<Panel> panels = new ArrayList<>(PANELS);
+        if (Pooler.isIn(settings)) {
+            alerts.add(POOL_EXHAUSTED);
+            panels.addAll(POOLER_PANELS);
+        }
+        return new Signals("PostgreSQL", alerts, panels, exporters, List.of(PostgreSqlPlanner.API), BEFORE_TLS, tls);
     }
 
     private static Alert loginFails(boolean hasOwnRole) {

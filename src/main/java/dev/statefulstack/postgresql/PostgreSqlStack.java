@@ -22,7 +22,7 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Security;
+import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -51,6 +51,13 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     static final Option<String> HBA = Option.of("hba");
     static final Option<Boolean> SYNCHRONOUS_REPLICATION = Option.of("synchronousReplication");
     static final Option<ClientView> ETCD = Option.of("leaderIn");
+    static final Option<Extension> EXTENSION = Option.of("extension");
+    static final Option<KeyValue> POOLER_CONFIG = Option.of("poolerConfig");
+
+    /** The number of the pooler's pods. */
+    static final Option<Integer> POOLER = Option.of("pooler");
+
+    static final Option<Env.SecretKey> POOLER_PASSWORD = Option.of("pooler");
 
     private static final String OF_SUPERUSER = "the password of the superuser postgres";
     private static final String OF_REPLICATION = "the replication password";
@@ -112,6 +119,45 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
      */
     public PostgreSqlStack replicationPassword(String secret, String key) {
         return record(REPLICATION, Env.SecretKey.of(secret, key, OF_REPLICATION), secret, key);
+    }
+
+    /**
+     * Creates an extension in a database, with the extensions that it requires. Only one that needs a preloaded library restarts the
+     * pods. Removing the call drops nothing.
+     *
+     * @param database that of a login or of {@link #database}, or {@code postgres}
+     * @param name as in {@code CREATE EXTENSION}, such as {@code vector}
+     */
+    public PostgreSqlStack extension(String database, String name) {
+        return add(EXTENSION, database == null || name == null ? null : new Extension(database, name), database, name);
+    }
+
+    /**
+     * Runs two PgBouncer pods in front of the primary, in transaction mode. Applications that use the stack then connect to the Service
+     * {@code <name>-pooler}.
+     */
+    public PostgreSqlStack pooler() {
+        return record(POOLER, 2)
+                .record(
+                        POOLER_PASSWORD,
+                        new Env.SecretKey(
+                                Pooler.name(name()), SecurePaths.PASSWORD, "the password of the pooler's user"));
+    }
+
+    /** Sets the mode, a limit or a timeout in {@code pgbouncer.ini}, such as {@code default_pool_size}. It restarts only the pooler. */
+    public PostgreSqlStack poolerConfig(String key, String value) {
+        return put(POOLER_CONFIG, entry(key, value), key, value);
+    }
+
+    /**
+     * Exposes the primary to these address ranges, through the LoadBalancer Service {@code <name>-external}. It adds the host name to
+     * the certificate, and needs {@link #secure}.
+     *
+     * @param host the DNS name that clients connect to
+     * @param ranges in CIDR notation, such as {@code 203.0.113.0/24}
+     */
+    public PostgreSqlStack external(String host, String... ranges) {
+        return loadBalancer(host, ranges);
     }
 
     /** Sets a {@code postgresql.conf} parameter, overriding a computed or earlier value. Write the value without quotes. */
@@ -186,7 +232,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     /**
-     * Returns the DNS names that the certificate of {@link #tls} must cover: a wildcard for all members, and both Services.
+     * Returns the DNS names that the certificate of {@link #tls} must cover: a wildcard for all members, the Services, and the host of {@link #external}.
      *
      * @throws InvalidStackException if there is a finding of severity error
      */
@@ -202,17 +248,18 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     @Override
+    protected List<String> proxyNames(Settings settings) {
+        return Pooler.isIn(settings) ? settings.dns().certificateNames(List.of(), Pooler.name(settings.name())) : List.of();
+    }
+
+    @Override
     protected boolean authenticates(Settings settings) {
         return true;
     }
 
     @Override
     protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
-        Security security = settings.security();
-        return PostgreSqlSecurityMode.of(security).managesRoles()
-                        || !security.logins().isEmpty()
-                ? new PostgreSqlLogins(settings).desiredState(plan)
-                : null;
+        return new PostgreSqlLogins(settings).desiredState(plan);
     }
 
     @Override
@@ -248,7 +295,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
         // The address of etcd lists members that are removed too, so the leader lock moves to the Kubernetes API.
-        return shape.size("512Mi")
+        return (shape.options().find(POOLER) == null ? shape : shape.set(POOLER, 1))
+                .size("512Mi")
                 .reset(SYNCHRONOUS_REPLICATION, ETCD)
                 .resetKeys(
                         CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
@@ -261,7 +309,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
 
     @Override
     protected Plan complete(Plan members, Settings settings) {
-        return new PostgreSqlPlanner(settings).complete(members);
+        Plan plan = new PostgreSqlPlanner(settings).complete(members);
+        if (!Pooler.isIn(settings)) {
+            return plan;
+        }
+        Pooler pooler = new Pooler(settings);
+        return plan.with(pooler.complete(planOf(pooler.pods(componentStack(settings, Pooler.COMPONENT)))));
     }
 
     @Override
@@ -302,14 +355,19 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
 
     @Override
     protected Connection connection(Settings settings, Connection common) {
-        return PostgreSqlConnection.of(common);
+        return Pooler.isIn(settings) ? PostgreSqlConnection.pooled(common) : PostgreSqlConnection.of(common);
     }
 
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
         rules.addAll(Rule.in(
-                PostgreSqlValidator.class, PostgreSqlSecurityValidator.class, HbaValidator.class, SettingRules.class));
+                PostgreSqlValidator.class,
+                PostgreSqlSecurityValidator.class,
+                HbaValidator.class,
+                ExtensionValidator.class,
+                PoolerValidator.class,
+                SettingRules.class));
         return rules;
     }
 
@@ -319,6 +377,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         new PostgreSqlValidator(settings, report).run();
         new PostgreSqlSecurityValidator(settings, report).run();
         new HbaValidator(settings, report).run();
+        new ExtensionValidator(settings, report).run();
+        new PoolerValidator(settings, report).run();
     }
 
     @Override

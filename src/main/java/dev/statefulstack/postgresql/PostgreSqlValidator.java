@@ -67,6 +67,14 @@ final class PostgreSqlValidator extends ChecksBase {
     void run() {
         options.given(PostgreSqlStack.CONFIG).forEach(this::parameter);
         databases();
+        if (options.find(PostgreSqlStack.ETCD) != null && (Pooler.isIn(settings) || settings.isExternal())) {
+            add(
+                    ILLEGAL,
+                    options.setting(PostgreSqlStack.ETCD),
+                    (Pooler.isIn(settings) ? ".pooler()" : ".external(...)")
+                            + " needs the primary's Service, and with etcd there is none",
+                    "remove one of the two calls");
+        }
         if (options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null && settings.replicas() < 3) {
             add(
                     TOO_FEW,
@@ -210,7 +218,7 @@ final class PostgreSqlValidator extends ChecksBase {
         }
     }
 
-    private static boolean isName(String name) {
+    static boolean isName(String name) {
         return name.matches("\\P{Cc}+") && name.getBytes(StandardCharsets.UTF_8).length <= 63;
     }
 }

@@ -181,6 +181,22 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     /**
+     * Exposes AMQP and the plugins' protocols to these address ranges, through the LoadBalancer Service {@code <name>-external}. It adds
+     * the host name to the certificate, and needs {@link #secure}.
+     *
+     * @param host the DNS name that clients connect to
+     * @param ranges in CIDR notation, such as {@code 203.0.113.0/24}
+     */
+    public RabbitMqStack external(String host, String... ranges) {
+        return loadBalancer(host, ranges);
+    }
+
+    @Override
+    protected boolean isExposed(Port port) {
+        return !port.name().equals(MANAGEMENT);
+    }
+
+    /**
      * Enables a plugin that the image includes, such as {@code rabbitmq_shovel}. The management and Prometheus plugins are
      * always enabled. For {@code rabbitmq_mqtt}, {@code rabbitmq_stomp} and {@code rabbitmq_stream}, the stack also exposes
      * the client ports.

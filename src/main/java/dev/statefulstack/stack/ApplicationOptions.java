@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.plan.Framework;
+import java.util.List;
 
 /** The options of {@link ApplicationBase}. */
 final class ApplicationOptions {
@@ -10,6 +11,9 @@ final class ApplicationOptions {
 
     /** Set when the environment resolves {@link #USES}. */
     static final Option<Wiring.Result> WIRING = Option.of("uses");
+
+    /** Set on a server when the environment resolves {@link #USES}. */
+    static final Option<List<Settings>> USED_BY = Option.of("uses");
 
     private ApplicationOptions() {}
 }

@@ -37,7 +37,7 @@ public final class DevelopmentShape {
                 .set(CommonOptions.CPU, new CommonOptions.Cpu(CPU, null))
                 // The nodes of a local Kubernetes cluster have no zone label.
                 .reset(CommonOptions.ZONES)
-                .reset(CommonOptions.BACKUP);
+                .reset(CommonOptions.BACKUP, LoadBalancer.OPTION);
         return stack.copy(stack.development(shared).options);
     }
 

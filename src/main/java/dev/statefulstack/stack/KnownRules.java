@@ -30,6 +30,7 @@ public final class KnownRules {
                 ClientValidator.class,
                 IssuerValidator.class,
                 SecurityValidator.class,
+                LoadBalancerValidator.class,
                 BackupValidator.class,
                 BackupCoverage.class,
                 ReleaseValidator.class,

@@ -42,6 +42,7 @@ record Pipeline(
         RepeatedCalls.check(settings, report);
         ReleaseValidator.check(settings, report);
         SecurityValidator.check(stack, settings, report);
+        LoadBalancerValidator.check(settings, report);
         BackupValidator.check(stack, settings, report);
         stack.check(settings, report);
         if (Allow.isUsed(settings)) {

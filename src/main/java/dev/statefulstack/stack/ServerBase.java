@@ -14,6 +14,7 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.RestoreSettings;
 import dev.statefulstack.plan.SecureState;
 import java.util.ArrayList;
@@ -101,6 +102,16 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
         return null;
     }
 
+    /** Returns the DNS names of a proxy that shows clients the servers' certificate. */
+    protected List<String> proxyNames(Settings settings) {
+        return List.of();
+    }
+
+    /** Returns whether the {@linkplain #loadBalancer load balancer} has this client port. */
+    protected boolean isExposed(Port port) {
+        return true;
+    }
+
     /** Returns whether a restore can replay a log up to its end. */
     protected boolean archivesLog() {
         return false;
@@ -144,7 +155,29 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
      * @throws InvalidStackException if there is a finding of severity error
      */
     public List<String> certificateNames() {
-        return encryption(settings()).names();
+        return namesForClients(settings());
+    }
+
+    /** The members' certificate needs only the names of {@link #encryption}. */
+    final List<String> namesForClients(Settings settings) {
+        List<String> names = new ArrayList<>(encryption(settings).names());
+        names.addAll(proxyNames(settings));
+        LoadBalancer balancer = settings.options().find(LoadBalancer.OPTION);
+        if (balancer != null) {
+            names.add(balancer.host());
+        }
+        return List.copyOf(names);
+    }
+
+    /** Records {@code external} for a system whose clients need only one address. */
+    protected final S loadBalancer(String host, String... ranges) {
+        List<@Nullable Object> arguments = new ArrayList<>();
+        arguments.add(host);
+        arguments.addAll(ranges == null ? Collections.singletonList(null) : Arrays.asList(ranges));
+        return record(
+                LoadBalancer.OPTION,
+                arguments.contains(null) ? null : new LoadBalancer(host, List.of(ranges)),
+                arguments.toArray());
     }
 
     // ---- authentication

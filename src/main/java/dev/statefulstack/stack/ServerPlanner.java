@@ -20,20 +20,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Adds to a system's plan the certificates of its {@link Encryption}, the Jobs of its {@link DesiredState}, and its backups. */
+/** Adds to a system's plan its load balancer, the certificates of its {@link Encryption}, the Jobs of its {@link DesiredState}, and its backups. */
 final class ServerPlanner {
     private static final String CHECK = "check-logins.sh";
 
     private ServerPlanner() {}
 
     static Plan complete(ServerBase<?> stack, Plan plan, Settings settings) {
-        Plan encrypted = withCertificates(plan, stack.encryption(settings), settings);
+        Plan encrypted =
+                withCertificates(LoadBalancer.addTo(plan, stack, settings), stack, settings);
         DesiredState state = stack.desiredState(settings, plan);
         return BackupPlanner.addTo(
                 state == null ? encrypted : withJobs(encrypted, state, stack, settings), stack, settings);
     }
 
-    private static Plan withCertificates(Plan plan, Encryption encryption, Settings settings) {
+    private static Plan withCertificates(Plan plan, ServerBase<?> stack, Settings settings) {
+ Encryption encryption = stack.encryption(settings);
         Security security = settings.security();
         List<Certificate> all = new ArrayList<>(plan.parts().certificates());
         Set<Certificate.Need> needs = EnumSet.noneOf(Certificate.Need.class);
@@ -44,7 +46,7 @@ final class ServerPlanner {
         }
         String secret = security.tlsSecret();
         if (secret != null && all.stream().noneMatch(other -> other.secret().equals(secret))) {
-            all.add(settings.certificate(secret, encryption.names(), needs));
+            all.add(settings.certificate(secret, stack.namesForClients(settings), needs));
         }
         if (security.hasSecureCredentials()
                 && encryption.hasMembersCertificate()

@@ -9,6 +9,7 @@ import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Framework;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Identity;
@@ -374,5 +375,20 @@ public final class Settings {
             map.put(entry.key(), entry.value());
         }
         return map;
+    }
+
+    /** Returns the settings of the applications that use this server, which may not be valid yet. */
+    public List<Settings> applications() {
+        return Objects.requireNonNullElse(options.find(ApplicationOptions.USED_BY), List.of());
+    }
+
+    /** Returns the framework of an application; null for none. */
+    public @Nullable Framework framework() {
+        return options.find(ApplicationOptions.FRAMEWORK);
+    }
+
+    /** Returns whether the stack has one load balancer for clients outside the Kubernetes cluster. */
+    public boolean isExternal() {
+        return options.find(LoadBalancer.OPTION) != null;
     }
 }

@@ -44,6 +44,7 @@ final class Wiring {
         final List<Setting<Login>> logins = new ArrayList<>();
         final Set<Client> clients = new LinkedHashSet<>();
         final Map<String, StackBase<?>> applications = new HashMap<>();
+        final Map<String, Settings> users = new TreeMap<>();
         ServerBase<?> wired;
 
         /** Null if the server has errors, which it reports itself. */
@@ -171,6 +172,7 @@ final class Wiring {
                     call.origin(),
                     true));
             server.clients.add(StackBase.client(application));
+            server.users.put(id(application), new Settings(application.options()));
         }
         return findings;
     }
@@ -205,8 +207,9 @@ final class Wiring {
                         CommonOptions.CLIENTS, client, List.of(client.namespace()), options.creationSite(), false));
             }
         }
-        server.wired = server.declared.copy(
-                options.addAll(CommonOptions.LOGIN, server.logins).addAll(CommonOptions.CLIENTS, clients));
+        server.wired = server.declared.copy(options.addAll(CommonOptions.LOGIN, server.logins)
+                .addAll(CommonOptions.CLIENTS, clients)
+                .orElse(ApplicationOptions.USED_BY, List.copyOf(server.users.values())));
         try {
             server.view = server.wired.clientView();
             List<Group> groups = server.wired

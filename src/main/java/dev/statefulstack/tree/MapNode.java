@@ -36,6 +36,16 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
         return new MapNode(changed, position);
     }
 
+    /** Like {@link #with}, but it appends a key that the map lacks. */
+    public MapNode withEntry(String key, @Nullable Node value) {
+        if (value == null || get(key) != null) {
+            return with(key, value);
+        }
+        List<Entry> more = new ArrayList<>(entries);
+        more.add(new Entry(key, value));
+        return new MapNode(more, position);
+    }
+
     /** The map without keys whose value is null, as the API server reads it. */
     public MapNode withoutNulls() {
         return hasNulls(this) ? (MapNode) withoutNulls(this) : this;

@@ -136,6 +136,10 @@ class ProcedureClusterTest {
             if (procedure.commands().isEmpty() || procedure.plan().contains("old-version-refused")) {
                 return "";
             }
+            // It cannot be pasted. The fault-injection sweep and real nodes run it.
+            if (procedure.plan().contains("only statefulstack apply runs")) {
+                return "";
+            }
             // The step tells the operator to create these.
             for (MatchResult step :
                     ASKED_FOR.matcher(procedure.commands()).results().toList()) {

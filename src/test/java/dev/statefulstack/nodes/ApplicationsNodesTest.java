@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
+import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
@@ -47,6 +48,15 @@ class ApplicationsNodesTest {
                         new Server(
                                 small(StatefulStack.cassandra("cassandra").login("billing")), "UnauthorizedException")),
                 List.of());
+    }
+
+    /** The Quarkus application does not start without its RabbitMQ. */
+    @Test
+    void migrationsBypassThePooler() throws IOException {
+        List<Server> servers = List.of(
+                new Server(small(StatefulStack.postgresql("postgresql").pooler()), "permission denied for database"),
+                new Server(small(StatefulStack.rabbitmq("rabbitmq")), "refused for user"));
+        use(servers, servers);
     }
 
     private static ServerBase<?> small(ServerBase<?> server) {
@@ -98,6 +108,12 @@ class ApplicationsNodesTest {
                     .singleElement()
                     .asString()
                     .contains("own data works, other data fails", server.refusal());
+            if (server.stack() instanceof PostgreSqlStack) {
+                assertThat(new PostgreSqlMembers(scenario, "postgresql").atPrimary(application, "TABLE migrated_from"))
+                        .isEqualTo(scenario.type(
+                                "kubectl -n production get pods -o jsonpath={..status.podIP} -l app.kubernetes.io/instance="
+                                        + application));
+            }
             scenario.say(
                     application + " uses its data in " + server.stack().name() + ", and is refused on the other's");
         }

@@ -60,6 +60,17 @@ public class PostgreSqlGoldenTest implements Golden.Cases {
                         .namespace("production")
                         .backup(store)
                         .restoredFrom(store.of("production", "old").at("2026-12-26T07:44:13Z")));
+        stacks.put(
+                "pooler-extensions-external",
+                shop.secure()
+                        .login("orders")
+                        .clientsFrom("shop")
+                        .extension("orders", "vector")
+                        .extension("orders", "pg_cron")
+                        .pooler()
+                        .poolerConfig("default_pool_size", "20")
+                        .external("db.example.com", "203.0.113.0/24", "2001:db8::/32")
+                        .monitoring(Prometheus.operator()));
         return stacks;
     }
 }

@@ -51,6 +51,27 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.database("a", "a", "Pa$$word", "k"), "name of a Secret"),
                 Arguments.of(SHOP.database("a", "a", "s", "k").database("b", "a", "s", "other"), "already"),
                 Arguments.of(SHOP.leaderIn(SHOP.clientView()), "of an etcd"),
+                Arguments.of(SHOP.extension("postgres", "pgvector"), "did you mean vector?"),
+                Arguments.of(SHOP.extension("postgres", "uuid_ossp"), "did you mean uuid-ossp?"),
+                Arguments.of(SHOP.extension("postgres", "pg_partman"), "custom image"),
+                Arguments.of(SHOP.extension("postgres", "pg_stat_monitor"), "PostgreSQL 18 has no"),
+                Arguments.of(SHOP.extension("postgres", ""), "no name"),
+                Arguments.of(SHOP.login("orders").extension("order", "vector"), "did you mean orders?"),
+                Arguments.of(
+                        SHOP.login("a").extension("postgres", "pg_cron").extension("a", "pg_cron"),
+                        "only one database"),
+                Arguments.of(
+                        SHOP.config("shared_preload_libraries", "auto_explain, pg_stat_statement"),
+                        "did you mean pg_stat_statements?"),
+                Arguments.of(SHOP.poolerConfig("pool_mode", "session"), "call .pooler()"),
+                Arguments.of(SHOP.pooler().poolerConfig("auth_type", "trust"), "not a setting"),
+                Arguments.of(SHOP.pooler().poolerConfig("poolmode", "session"), "did you mean pool_mode?"),
+                Arguments.of(SHOP.pooler().poolerConfig("query_timeout", "5\nauth_type = trust"), "whole number"),
+                Arguments.of(
+                        SHOP.pooler().login("a").poolerConfig("default_pool_size", "50"), "can open 100 connections"),
+                Arguments.of(SHOP.pooler().login("pgbouncer"), "reserves"),
+                Arguments.of(SHOP.pooler().hba("host a a 10.0.0.0/8 reject"), "clients of the pooler"),
+                Arguments.of(SHOP.pooler().leaderIn(ETCD), "primary's Service"),
                 Arguments.of(SHOP.image("postgres:18.4"), "must include Patroni"),
                 Arguments.of(SHOP.image("timescale/timescaledb-ha:pg18"), "contains no version"),
                 Arguments.of(SHOP.image("example.com/patroni:14.9"), "older"));

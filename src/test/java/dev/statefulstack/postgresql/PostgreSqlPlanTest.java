@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Main;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.stack.AnyStack;
+import dev.statefulstack.stack.Manifests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,8 +45,76 @@ class PostgreSqlPlanTest {
     }
 
     @Test
-    void onlyAnotherMajorVersionIsRefused() throws IOException {
-        assertThat(plan(SHOP.image("example.com/patroni:17.9").yaml(), SHOP.yaml()))
+    void aMajorUpgradeKeepsAnOldVolumeUntilItsBackup() throws IOException {
+        PostgreSqlStack saved = SHOP.backup(Backup.toS3("s3://backups/shop", "s3"));
+        assertThat(plan(saved.image("example.com/patroni:17.9").yaml(), saved.yaml()))
+                .contains("postgres-major-upgrade", "500 MB free on data-shop-0", "Downtime: production/shop (about")
+                .containsSubsequence(
+                        "shop-pg-check",
+                        "shop-backup-before-change",
+                        "all reject",
+                        "--replicas=1",
+                        "--replicas=0",
+                        "shop-pg-upgrade",
+                        "shop-pg-start",
+                        "delete pvc data-shop-1",
+                        "--replicas=2",
+                        "vacuumdb",
+                        "shop-backup-upgraded",
+                        "delete pvc data-shop-2",
+                        "kubectl apply")
+                .doesNotContain("delete pvc data-shop-0", "has no .backup");
+        assertThat(plan(
+                        SHOP.replicas(1).image("example.com/patroni:17.9").yaml(),
+                        SHOP.replicas(1).yaml()))
+                .contains("has no .backup")
+                .doesNotContain("delete pvc", "switchover");
+    }
+
+    @Test
+    void aMajorUpgradeNeedsARunningStackAndNoOtherChange() throws IOException {
+        PostgreSqlStack older = SHOP.image("example.com/patroni:17.9");
+        for (PostgreSqlStack changed :
+                List.of(SHOP.replicas(4), SHOP.storage("20Gi"), SHOP.config("work_mem", "9MB"))) {
+            assertThat(plan(older.yaml(), changed.yaml()))
+                    .contains("change only the image")
+                    .doesNotContain("--replicas=0");
+        }
+        assertThat(plan(older.stopped().yaml(), SHOP.yaml())).contains("start the stack with the old image");
+    }
+
+    @Test
+    void onlyAnExtensionWithALibraryRestartsPodsAndRisksItsRemoval() throws IOException {
+        PostgreSqlStack shop = SHOP.login("orders");
+        String vector = shop.extension("orders", "vector").yaml();
+        String audited = shop.extension("orders", "pgaudit").yaml();
+        assertThat(plan(shop.yaml(), vector)).doesNotContain("config-checksum");
+        assertThat(plan(shop.yaml(), audited)).contains("restarts 3 pods");
+        assertThat(plan(vector, shop.yaml()))
+                .contains("vector stays in the database orders")
+                .doesNotContain("DROP", "At risk");
+        assertThat(plan(audited, shop.yaml())).contains("postgres-extension-unloaded");
+        assertThat(plan(
+                        audited,
+                        shop.config("shared_preload_libraries", "pgaudit").yaml()))
+                .doesNotContain("At risk", "config-checksum");
+    }
+
+    @Test
+    void aPoolerWorksBeforeItsClientsArriveAndUntilTheyHaveLeft() throws IOException {
+        AnyStack orders = StatefulStack.deployment("orders")
+                .namespace("production")
+                .image("orders:1.0.0")
+                .uses(SHOP);
+        String direct = Manifests.of(SHOP, orders).yaml();
+        String pooled = Manifests.of(SHOP.pooler(), orders).yaml();
+        assertThat(plan(direct, pooled)).containsSubsequence("status deployment/shop-pooler", "Apply the clients");
+        assertThat(plan(pooled, direct)).containsSubsequence("status deployment/orders", "NOLOGIN");
+    }
+
+    @Test
+    void anEarlierMajorVersionIsRefused() throws IOException {
+        assertThat(plan(SHOP.yaml(), SHOP.image("example.com/patroni:17.9").yaml()))
                 .contains("members-version-refused", "pg_restore")
                 .doesNotContain("pg_upgrade");
         assertThat(plan(SHOP.image("example.com/patroni:18.1").yaml(), SHOP.yaml()))

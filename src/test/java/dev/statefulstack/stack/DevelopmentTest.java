@@ -47,7 +47,7 @@ class DevelopmentTest {
 
         assertThat(small.resources())
                 .filteredOn(object -> replicas(object) > 0)
-                .filteredOn(object -> !object.getMetadata().getName().matches(".+-(metrics|exporter)"))
+                .filteredOn(object -> !object.getMetadata().getName().matches(".+-(metrics|exporter|pooler)"))
                 .extracting(DevelopmentTest::replicas)
                 .containsExactly(1);
         assertThat(ids(small.findings())).isSubsetOf(ids(full.findings()));

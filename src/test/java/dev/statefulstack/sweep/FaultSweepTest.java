@@ -58,6 +58,7 @@ class FaultSweepTest {
     private static final CassandraStack RING =
             StatefulStack.cassandra("ring").namespace("shop").initialReplicas(3);
     private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("shop");
+    private static final PostgreSqlStack SAVED_DB = DB.backup(Backup.toS3("s3://backups/shop", "s3"));
     private static final RabbitMqStack MQ = StatefulStack.rabbitmq("mq").namespace("shop");
     private static final ElasticsearchStack SEARCH = StatefulStack.elasticsearch("search")
             .namespace("shop")
@@ -134,6 +135,11 @@ class FaultSweepTest {
                                 "Elasticsearch shrinks",
                                 SEARCH.replicas(4).yaml(),
                                 SEARCH.replicas(3).yaml()),
+                        apply(
+                                "PostgreSQL upgrade",
+                                SAVED_DB.image("timescale/timescaledb-ha:pg17.12-ts2.32.1-oss")
+                                        .yaml(),
+                                SAVED_DB.yaml()),
                         apply("Kafka upgrade", KAFKA.image("apache/kafka:4.3.1").yaml(), KAFKA.yaml()),
                         apply(
                                 "backup before an upgrade",

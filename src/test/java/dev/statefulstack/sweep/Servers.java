@@ -100,6 +100,9 @@ final class Servers {
 
     void completed(ObjectNode job) {
         String cronJob = text(job, "/metadata/ownerReferences/0/name");
+        if (name(job).contains("-pg-")) {
+            done.add("job/" + name(job) + " beside " + store.all("pod").size() + " pods");
+        }
         if (cronJob.isEmpty()) {
             return;
         }

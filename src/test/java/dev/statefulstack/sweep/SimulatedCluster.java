@@ -193,8 +193,15 @@ final class SimulatedCluster implements Kube, Timer {
                                     .put(pair[0], pair[1]));
                 case "patch" -> {
                     JsonNode patch = Store.JSON.readTree(input.isEmpty() ? call.option("-p") : input);
-                    // Only the lock sends a JSON patch, which tests its holder.
-                    if (patch.isArray() && !now.at(text(patch, "/0/path")).equals(patch.at("/0/value"))) {
+                    if (text(patch, "/0/op").equals("replace")) {
+                        for (JsonNode each : patch) {
+                            String path = text(each, "/path");
+                            int last = path.lastIndexOf('/');
+                            now.withObject(path.substring(0, last)).set(path.substring(last + 1), each.get("value"));
+                        }
+                    } else if (patch.isArray()
+                            && !now.at(text(patch, "/0/path")).equals(patch.at("/0/value"))) {
+                        // The lock tests its holder.
                         return error("The request is invalid");
                     }
                     Store.merged(now, patch);

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Witness {
     /** What commands keep for themselves: the lock, the journal, and Jobs with their own names. */
     private static final Pattern OWN = Pattern.compile(
-            ".*/statefulstack-(apply|restart).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|test-[0-9a-z]{8})");
+            ".*/statefulstack-(apply|restart).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
 
     /** The keys of the objects that commands have deleted, apart from their own. */
     final Set<String> deleted = new TreeSet<>();
@@ -80,9 +80,11 @@ final class Witness {
         } else if (key.startsWith("pod/")) {
             disrupts(object, List.of(name(object)), List.of(name(object)), "deleting " + key);
             servers.leaders.deleted(name(object), Controllers.isReady(object));
-        } else if (key.startsWith("persistentvolumeclaim/")
-                && !members(object).stream().allMatch(this::isAvailable)) {
-            unsafe.add("deleting " + key + " while a member is unavailable");
+        } else if (key.startsWith("persistentvolumeclaim/")) {
+            preparations.putIfAbsent("before the deletion of " + key, servers.done.toString());
+            if (!members(object).stream().allMatch(this::isAvailable)) {
+                unsafe.add("deleting " + key + " while a member is unavailable");
+            }
         }
     }
 

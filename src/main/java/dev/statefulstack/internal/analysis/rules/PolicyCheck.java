@@ -5,14 +5,17 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.MemberAddress;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Policies;
+import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Checks for NetworkPolicies that block traffic between members. */
+/** Checks for NetworkPolicies that block traffic between members, or from a load balancer. */
 final class PolicyCheck implements ManifestCheck {
     private static final Rule BLOCKS_MEMBERS = Rule.warning(
             "policy-parts-members",
@@ -25,6 +28,13 @@ final class PolicyCheck implements ManifestCheck {
                     + " traffic",
             "Kubernetes documentation: network policies; apache/couchdb-helm issue 48");
 
+    private static final Rule BLOCKS_EXTERNAL = Rule.warning(
+                    "policy-blocks-external-clients",
+                    "clients outside the Kubernetes cluster match no pod or namespace selector, so their connections time out",
+                    "Kubernetes documentation: network policies")
+            .fixInJava(
+                    "for PostgreSQL, RabbitMQ or Kafka, call .external(...) instead of editing the Service. Otherwise add a NetworkPolicy with an ipBlock");
+
     @Override
     public void check(Inventory all) {
         Map<Document, List<Document>> policies = Policies.bySet(all);
@@ -34,6 +44,38 @@ final class PolicyCheck implements ManifestCheck {
                 check(set, members, policies.getOrDefault(set.document(), List.of()));
             }
         }
+        for (ServiceDocument service : all.services()) {
+            if (service.text("type").matches("LoadBalancer|NodePort")) {
+                all.servedBy(service).stream()
+                        .filter(set -> blocks(service, set, policies.getOrDefault(set.document(), List.of())))
+                        .findFirst()
+                        .ifPresent(
+                                set -> service.report(
+                                        BLOCKS_EXTERNAL,
+                                        "spec.type",
+                                        "the NetworkPolicy of " + set.name()
+                                                + " admits only pods to the ports of this Service",
+                                        "add an ingress rule with the clients' addresses as ipBlock, and set externalTrafficPolicy: Local"));
+            }
+        }
+    }
+
+    /** A Service with one open port may keep its others for pods. */
+    private static boolean blocks(ServiceDocument service, Workload set, List<Document> selecting) {
+        Policies ingress = Policies.ingress(set, selecting);
+        return !service.ports().isEmpty()
+                && service.ports().stream().noneMatch(port -> ingress.allowsExternalClients(target(port, set)));
+    }
+
+    private static String target(MapNode port, Workload set) {
+        String target = Nodes.text(port, port.get("targetPort") == null ? "port" : "targetPort");
+        for (MapNode container : set.allContainers()) {
+            MapNode named = Nodes.named(Nodes.maps(container, "ports"), target);
+            if (named != null) {
+                return Nodes.text(named, "containerPort");
+            }
+        }
+        return target;
     }
 
     private static void check(Workload set, List<MemberAddress> members, List<Document> selecting) {

@@ -37,6 +37,7 @@ public final class Action {
     private Impact impact = Impact.NONE;
     private boolean isManual;
     private boolean needsPrevious;
+    private boolean beginsDowntime;
     private @Nullable Confirmation confirmation;
     private String done = "";
     private String pending = "";
@@ -52,6 +53,7 @@ public final class Action {
         copy.impact = impact;
         copy.isManual = isManual;
         copy.needsPrevious = needsPrevious;
+        copy.beginsDowntime = beginsDowntime;
         copy.confirmation = confirmation;
         copy.done = done;
         copy.pending = pending;
@@ -80,6 +82,14 @@ public final class Action {
     /** It reads a temporary file that the previous action wrote, so a resumed procedure repeats that action too. */
     public Action needingPrevious() {
         return with(operation, copy -> copy.needsPrevious = true);
+    }
+
+    /**
+     * It stops a StatefulSet that only later steps start again. {@code apply} must not pause in between, so it asks now for the flags
+     * that those steps need.
+     */
+    public Action beginningDowntime() {
+        return with(operation, copy -> copy.beginsDowntime = true);
     }
 
     /** Output that matches means that an earlier run has done the work, whatever the exit code is. */
@@ -126,6 +136,10 @@ public final class Action {
 
     public boolean needsPrevious() {
         return needsPrevious;
+    }
+
+    public boolean beginsDowntime() {
+        return beginsDowntime;
     }
 
     /** See {@link #confirmedBy}; null for none. */

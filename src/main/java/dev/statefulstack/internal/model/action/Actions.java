@@ -3,6 +3,7 @@ package dev.statefulstack.internal.model.action;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Names;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
@@ -89,6 +90,14 @@ public final class Actions {
                 .doneIf("restart has already been triggered");
     }
 
+    public static Action scale(Workload workload, int replicas) {
+        return call(
+                workload.document(),
+                "scale",
+                kind(workload.document()) + "/" + workload.name(),
+                "--replicas=" + replicas);
+    }
+
     public static Action deletePod(Workload set, String pod) {
         return call(set.document(), "delete", "pod", pod).disrupting();
     }
@@ -132,5 +141,18 @@ public final class Actions {
     /** Waits until the Job has completed. */
     public static Action completed(Document job) {
         return await(job, "wait", "job/" + job.name(), "--for=condition=Complete", "--timeout=15m");
+    }
+
+    /** Runs the CronJob once, and waits for the Job. */
+    public static List<Action> runOnce(Document cronJob, String suffix) {
+        String base = cronJob.name();
+        String name = base.substring(0, Math.min(base.length(), Names.LABEL - suffix.length())) + suffix;
+        Document job = jobOf(cronJob, name);
+        return List.of(
+                delete(job, "--ignore-not-found"),
+                call(job, "create", "job", name, "--from=cronjob/" + base).doneIf("already exists"),
+                // A resumed run creates the Job again if it has vanished.
+                await(job, "wait", "--for=condition=Complete", "--timeout=23h", "job/" + name)
+                        .needingPrevious());
     }
 }

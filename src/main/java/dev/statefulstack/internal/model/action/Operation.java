@@ -119,6 +119,9 @@ public sealed interface Operation {
      */
     record AwaitTerminated(String selector) implements Operation {}
 
+    /** Creates a Job that is not among the manifests, waits until it has completed, and deletes it. */
+    record RunJob(Document job) implements Operation {}
+
     record Sleep(int seconds) implements Operation {}
 
     /**

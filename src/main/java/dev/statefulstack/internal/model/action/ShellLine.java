@@ -73,6 +73,10 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
                     + kubectl(
                             namespace, List.of("get", "pods", pods.selector(), "-o", "jsonpath={..deletionTimestamp}"))
                     + " | grep -q .; do sleep 3; done";
+        } else if (operation instanceof Operation.RunJob run) {
+            return "(echo "
+                    + KubectlText.word(
+                            "only statefulstack apply runs job/" + run.job().name()) + "; false)";
         } else if (operation instanceof Operation.Sleep sleep) {
             return "sleep " + sleep.seconds();
         }

@@ -233,8 +233,11 @@ public final class SecretNeeds {
         for (Use use : uses) {
             Dns dns = services.dns(use.workload());
             names.addAll(services.certificateNames(use.workload(), dns));
-            List<String> more =
-                    use.credential().moreNames(use.workload().document().stack(), dns);
+            List<String> more = new ArrayList<>(
+                    use.credential().moreNames(use.workload().document().stack(), dns));
+            if (!use.credential().isOfMembers()) {
+                more.addAll(services.externalNames(use.workload()));
+            }
             names.addAll(more);
             required.addAll(services.publishedNames(
                     use.workload(), dns, use.credential().isOfMembers()));

@@ -6,6 +6,8 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.TargetCluster;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
@@ -75,6 +77,14 @@ final class StackServices {
                         .filter(service -> !isOfMembers && isForClients(service, server))
                         .map(Document::name)
                         .toArray(String[]::new));
+    }
+
+    /** The names under which clients outside the Kubernetes cluster reach the server's load balancers. */
+    List<String> externalNames(Workload server) {
+        return services(server).stream()
+                .map(service -> Nodes.text(service.root(), "metadata", "annotations", Labels.EXTERNAL_HOST))
+                .filter(Names::isSubdomain)
+                .toList();
     }
 
     private static boolean isForClients(Document service, Workload server) {

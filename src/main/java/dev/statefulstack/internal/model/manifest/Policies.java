@@ -104,6 +104,20 @@ public final class Policies {
         return policies.isEmpty();
     }
 
+    /** Whether the port is open to any address that is not a pod's. */
+    public boolean allowsExternalClients(String port) {
+        for (Document policy : policies) {
+            for (MapNode rule : Nodes.maps(policy.root(), "spec", direction)) {
+                List<MapNode> peers = Nodes.maps(rule, "from");
+                if (opens(rule, port)
+                        && (peers.isEmpty() || peers.stream().anyMatch(peer -> peer.get("ipBlock") != null))) {
+                    return true;
+                }
+            }
+        }
+        return policies.isEmpty();
+    }
+
     /** Whether the pods may send DNS queries. */
     public boolean allowsDns() {
         return allows(DNS, false);

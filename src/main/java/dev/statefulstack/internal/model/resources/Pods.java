@@ -63,7 +63,9 @@ final class Pods {
         PodSpec pod = spec(group.container(), group.storage(), group.zone());
         pod.setTerminationGracePeriodSeconds((long) group.lifecycle().stop().grace());
         pod.setTopologySpreadConstraints(spread(group));
-        pod.setAutomountServiceAccountToken(!plan.placement().rbac().grants().isEmpty());
+        // The permissions are for the members, and not for a pooler in front of them.
+        pod.setAutomountServiceAccountToken(group.kind() == Group.Kind.STATEFUL
+                && !plan.placement().rbac().grants().isEmpty());
         List<io.fabric8.kubernetes.api.model.Container> before = copies(group.container(), group.storage());
         for (Container.Step step : group.lifecycle().initContainers()) {
             before.add(container(group.container().running(step), group.storage()));

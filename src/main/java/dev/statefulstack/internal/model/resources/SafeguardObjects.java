@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
@@ -78,6 +79,11 @@ final class SafeguardObjects {
             clients.setFrom(clients());
             rules.add(clients);
         }
+        for (ServicePlan service : plan.parts().services()) {
+            if (!service.sourceRanges().isEmpty() && service.role().covers(guard.role())) {
+                rules.add(fromRanges(service));
+            }
+        }
         List<Port> measured = plan.scrapedPorts(guard.ports());
         // A rule without peers admits everybody.
         if (!measured.isEmpty() && !(isClosed && plan.parts().monitors().isEmpty())) {
@@ -139,10 +145,21 @@ final class SafeguardObjects {
         return policy;
     }
 
+    private static NetworkPolicyIngressRule fromRanges(ServicePlan service) {
+        NetworkPolicyIngressRule rule = rule(service.ports());
+        for (String range : service.sourceRanges()) {
+            NetworkPolicyPeer peer = new NetworkPolicyPeer();
+            peer.setIpBlock(new IPBlock(range, new ArrayList<>()));
+            rule.getFrom().add(peer);
+        }
+        return rule;
+    }
+
     private List<Port> externalPorts() {
         List<Port> ports = new ArrayList<>();
         for (ServicePlan access : plan.parts().services()) {
-            if (access.kind() == ServicePlan.Kind.EXTERNAL) {
+            if (access.kind() == ServicePlan.Kind.EXTERNAL
+                    && access.sourceRanges().isEmpty()) {
                 ports.addAll(access.ports());
             }
         }

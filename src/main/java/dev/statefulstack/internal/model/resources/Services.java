@@ -73,6 +73,7 @@ final class Services {
         ServiceSpec spec = service.getSpec();
         spec.setType(outside.nodePort() == null ? "LoadBalancer" : "NodePort");
         spec.setExternalTrafficPolicy(outside.keepsClientAddress() ? "Local" : "Cluster");
+        spec.setLoadBalancerSourceRanges(new ArrayList<>(outside.sourceRanges()));
         if (outside.member() != null) {
             // The StatefulSet controller puts each pod's own name into this label.
             spec.getSelector().put("statefulset.kubernetes.io/pod-name", outside.member());

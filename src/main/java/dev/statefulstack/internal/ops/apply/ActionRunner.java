@@ -81,6 +81,10 @@ final class ActionRunner {
             until(action, () -> capacity(action, capacity));
             return;
         }
+        if (operation instanceof Operation.RunJob run) {
+            new JobRunner(kube, waiter, log, timeout, outcomes).run(run.job());
+            return;
+        }
         if (line.isEmpty()) {
             // A notice: the step's title was all.
             return;

@@ -146,11 +146,17 @@ final class Planner {
         Map<String, Integer> wanted = new LinkedHashMap<>();
         Workload.statefulSetsIn(target.documents())
                 .forEach(set -> wanted.put(set.document().toString(), set.replicas()));
-        // The procedure itself sets no other number than 0 and that of the manifests.
         return survey.managedObjects().stream()
-                .filter(object -> object.kind().equals("StatefulSet") && replicas(object) > 0)
-                .anyMatch(set -> !Objects.equals(replicas.get(set.toString()), replicas(set))
-                        && wanted.getOrDefault(set.toString(), replicas(set)) != replicas(set));
+                .filter(object -> object.kind().equals("StatefulSet"))
+                .anyMatch(set -> {
+                    Set<Integer> possible = schedule.replicasAt(position, set);
+                    // Other procedures set no other number than 0 and that of the manifests.
+                    return possible.isEmpty()
+                            ? replicas(set) > 0
+                                    && !Objects.equals(replicas.get(set.toString()), replicas(set))
+                                    && wanted.getOrDefault(set.toString(), replicas(set)) != replicas(set)
+                            : !possible.contains(replicas(set));
+                });
     }
 
     private static boolean changesPods(Verdict verdict) {

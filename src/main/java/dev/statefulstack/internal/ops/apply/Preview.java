@@ -73,7 +73,9 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
         Schedule schedule = proposal.schedule();
         for (int step = proposal.start().step(); step < schedule.steps().size(); step++) {
             String obstacle = schedule.obstacle(step, options);
-            if (!obstacle.isEmpty()) {
+            // The step that begins a downtime has named the flags of the later ones.
+            if (!obstacle.isEmpty()
+                    && (text.length() == 0 || schedule.isManual(step) || !schedule.followsDowntime(step))) {
                 text.append(Wrapping.lines("", 2, "apply stops before step " + (step + 1) + ": " + obstacle));
             }
         }

@@ -1,16 +1,23 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of a plan, and what each needs from the user. The wait for ready pods follows them. */
 final class Schedule {
@@ -41,8 +48,62 @@ final class Schedule {
         return steps.get(step).actions().stream().anyMatch(Action::isManual);
     }
 
+    private boolean beginsDowntime(int step) {
+        return steps.get(step).actions().stream().anyMatch(Action::beginsDowntime);
+    }
+
     private boolean has(int step, Action.Impact impact) {
-        return steps.get(step).actions().stream().anyMatch(action -> action.impact() == impact);
+        return steps.subList(step, beginsDowntime(step) ? steps.size() : step + 1).stream()
+                .flatMap(each -> each.actions().stream())
+                .anyMatch(action -> action.impact() == impact);
+    }
+
+    /** Whether the step belongs to a procedure with a downtime, in which each step depends on those before it. */
+    boolean followsDowntime(int step) {
+        return IntStream.range(0, step).anyMatch(this::beginsDowntime);
+    }
+
+    /**
+     * Returns the numbers of replicas that a StatefulSet can have at a position, if the steps take it through a downtime. Empty before
+     * they have first scaled it, and for other StatefulSets.
+     */
+    Set<Integer> replicasAt(Position position, Document set) {
+        Set<Integer> possible = new HashSet<>();
+        boolean hasDowntime = false;
+        for (int step = 0; step < steps.size(); step++) {
+            List<Action> actions = steps.get(step).actions();
+            for (int i = 0; i < actions.size(); i++) {
+                Integer replicas = replicasAfter(actions.get(i), set);
+                hasDowntime |= replicas != null && actions.get(i).beginsDowntime();
+                if (replicas != null && position.isPast(step, i)) {
+                    possible = new HashSet<>(List.of(replicas));
+                } else if (replicas != null && step == position.step()) {
+                    if (possible.isEmpty()) {
+                        possible.add(new Workload(Objects.requireNonNullElse(
+                                        actions.get(i).target(), set))
+                                .replicas());
+                    }
+                    possible.add(replicas);
+                }
+            }
+        }
+        return hasDowntime ? possible : Collections.emptySet();
+    }
+
+    /** Returns null if the action does not scale the StatefulSet. */
+    private static @Nullable Integer replicasAfter(Action action, Document set) {
+        Document target = action.target();
+        if (action.operation() instanceof Operation.Call call
+                && call.arguments().get(0).equals("scale")
+                && target != null
+                && AppliedManifest.isSame(set, target)) {
+            return Integer.valueOf(call.arguments().get(2).substring("--replicas=".length()));
+        }
+        return applied(List.of(action)).stream()
+                .filter(manifest -> AppliedManifest.isSame(set, manifest))
+                .map(manifest -> new Workload(manifest).replicas())
+                .findFirst()
+                .orElse(null);
     }
 
     /** Why {@code apply} stops before the step, and how to continue; empty if it does not. */
@@ -66,8 +127,13 @@ final class Schedule {
         if (flags.length() == 0) {
             return "";
         }
+        if (beginsDowntime(step)) {
+            return "it begins the downtime of a procedure that " + effects + ". To run it, add " + flags;
+        }
         return "it " + effects + ". To run it, add " + flags
-                + (applied(steps.get(step)).isEmpty() ? "; to skip it, add --done " + id(step) : "");
+                + (applied(steps.get(step)).isEmpty() && !followsDowntime(step)
+                        ? "; to skip it, add --done " + id(step)
+                        : "");
     }
 
     /** Where a later run starts: earlier than the position if the action there reads a temporary file, which may be gone. */

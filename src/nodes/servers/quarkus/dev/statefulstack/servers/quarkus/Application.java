@@ -86,7 +86,6 @@ public class Application implements QuarkusApplication {
         String value = UUID.randomUUID().toString();
         try (Connection connection = database.get().getConnection();
                 Statement sql = connection.createStatement()) {
-            sql.execute("CREATE TABLE IF NOT EXISTS notes (note text)");
             sql.execute("INSERT INTO notes VALUES ('" + value + "')");
             try (ResultSet rows = sql.executeQuery("SELECT 1 FROM notes WHERE note = '" + value + "'")) {
                 return rows.next();

@@ -62,7 +62,6 @@ public class Application {
 
     private static boolean ownDatabase() {
         JdbcTemplate sql = beans.getBean(JdbcTemplate.class);
-        sql.execute("CREATE TABLE IF NOT EXISTS notes (note text)");
         sql.update("INSERT INTO notes VALUES (?)", VALUE);
         return sql.queryForList("SELECT note FROM notes", String.class).contains(VALUE);
     }

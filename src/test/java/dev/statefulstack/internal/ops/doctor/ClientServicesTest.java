@@ -59,7 +59,7 @@ class ClientServicesTest {
         List<String> generated = objects.stream()
                 .filter(object -> object.kind().equals("Service") && !new ServiceDocument(object).isHeadless())
                 .map(Document::name)
-                .filter(name -> !name.matches(".*-(proxy|external-.*)"))
+                .filter(name -> !name.matches(".*-(proxy|pooler|external(-.*)?)"))
                 .toList();
         assertThat(missing(objects)).isEmpty();
         assertThat(missing(withoutServices(objects))).containsExactlyInAnyOrderElementsOf(generated);

@@ -29,6 +29,7 @@ class DestructiveAdviceTest {
     private static final List<String> HARMLESS = List.of(
             "keep Retain, and delete a member's PVCs manually once its data is elsewhere",
             "If you delete the volumes, delete it too",
+            "now that the new backup has its data",
             // Only after every member has answered that it is empty.
             "For an empty database, see",
             // Below recover:, which names the survivor.

@@ -1,0 +1,2716 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+rules:
+- resources:
+  - configmaps
+  apiGroups:
+  - ""
+  verbs:
+  - create
+  - list
+  - watch
+- resources:
+  - configmaps
+  apiGroups:
+  - ""
+  resourceNames:
+  - shop-patroni-config
+  - shop-patroni-failover
+  - shop-patroni-leader
+  - shop-patroni-sync
+  verbs:
+  - get
+  - patch
+- resources:
+  - pods
+  apiGroups:
+  - ""
+  verbs:
+  - list
+  - watch
+- resources:
+  - pods
+  apiGroups:
+  - ""
+  resourceNames:
+  - shop-0
+  - shop-1
+  - shop-2
+  - shop-3
+  - shop-4
+  - shop-5
+  - shop-6
+  - shop-7
+  - shop-8
+  verbs:
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+roleRef:
+  name: shop
+  kind: Role
+  apiGroup: rbac.authorization.k8s.io
+subjects:
+- name: shop
+  namespace: production
+  kind: ServiceAccount
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-config-6a6ad3a680
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/secure: "true"
+data:
+  etc.patroni.collations.sh: |
+    # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
+    set -eo pipefail
+    [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
+    psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
+      PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
+    SET statement_timeout = 0;
+    -- The owner of the database may have functions with the same names.
+    SET search_path = pg_catalog;
+    CREATE TEMP VIEW stale AS
+      SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database
+        WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
+      UNION ALL
+      SELECT format('ALTER COLLATION %s REFRESH VERSION', oid::regcollation) FROM pg_collation
+        WHERE CASE WHEN oid IN (SELECT refobjid FROM pg_depend WHERE refclassid = 'pg_collation'::regclass)
+          THEN collversion <> pg_collation_actual_version(oid) END;
+    SELECT format('REINDEX DATABASE %I', current_database()) WHERE EXISTS (TABLE stale) \gexec
+    TABLE stale \gexec
+    SQL
+    done
+  etc.patroni.member.py: |
+    """Starts Patroni, and keeps the server in line with stack.json and the Secrets."""
+    import fcntl, hashlib, json, os, pwd, signal, ssl, subprocess, sys, time
+    import members_tls
+    from http.client import HTTPException
+    from pathlib import Path
+    from urllib.error import HTTPError
+    from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
+
+    STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
+    NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
+    DATA, CONFIG = Path(os.environ["PGDATA"]), Path(os.environ["PATRONICTL_CONFIG_FILE"])
+    RUN = CONFIG.parent
+    MEMBERS = Path("/etc/statefulstack/members/hosts")
+    ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+    STOP_SIGNALS = signal.SIGINT, signal.SIGTERM
+
+
+    def say(text):
+        print("member.py:", text, file=sys.stderr, flush=True)
+
+
+    def run(*command, text="", **variables):
+        return subprocess.run(command, input=text, env=dict(os.environ, **variables), capture_output=True, text=True)
+
+
+    def host(address):
+        return "[" + address + "]" if ":" in address else address
+
+
+    def write(path, text):
+        new = path.with_suffix(".new")
+        new.write_text(text)
+        new.replace(path)
+
+
+    def read_secrets():
+        passwords = {role: Path(file).read_text().rstrip("\r\n") for role, file in STACK["passwords"].items()}
+        return passwords, {Path(file).name: Path(file).read_text() for file in STACK["certificate"]}
+
+
+    def configure(passwords, certificate, is_held):
+        # Copies, because PostgreSQL refuses a key that others can read.
+        for name, text in certificate.items():
+            write(RUN / name, text)
+        address = host(os.environ["POD_IP"])
+        config = dict(STACK["patroni"], name=NAME)
+        # An empty member that founds a cluster would lock out those with data.
+        if NAME == STACK["founder"] or (DATA / "PG_VERSION").exists():
+            shared = json.loads(json.dumps(STACK["shared"]), object_hook=lambda part: {k: v for k, v in part.items() if v is not None})
+            config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
+        # Patroni never runs initdb with this tag, and still copies a primary. It reads bootstrap.dcs only at its start.
+        config["tags"] = {"nofailover": is_held}
+        both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
+        config["restapi"] = {
+            "listen": "[::]:8008" if ":" in address else "0.0.0.0:8008",
+            "connect_address": address + ":8008",
+            "authentication": {"username": "patroni", "password": both},
+        }
+        roles = {"superuser": "postgres", "replication": "standby", "rewind": "standby"}
+        config["postgresql"].update(
+            data_dir=str(DATA),
+            connect_address=address + ":5432",
+            authentication={use: {"username": role, "password": passwords[role]} for use, role in roles.items()},
+        )
+        write(CONFIG, json.dumps(members_tls.secured(config, RUN), ensure_ascii=False))
+
+
+    def share():
+        """Patroni reads these settings from its file only at the founding, and from its store ever after."""
+        shared = json.dumps(STACK["shared"])
+        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
+
+
+    def sql(script, **values):
+        """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
+        quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
+                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s statement_timeout=0 search_path=pg_catalog")
+        script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
+        done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
+                   PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
+        if done.returncode:
+            raise RuntimeError(done.stderr.strip())
+
+
+    def provide(passwords):
+        for role, password in passwords.items():
+            sql("""SELECT format('CREATE ROLE %I LOGIN', :'role') WHERE :'role' NOT IN (SELECT rolname FROM pg_roles) \\gexec
+                ALTER ROLE :"role" PASSWORD :'password';""", role=role, password=password)
+        # The functions are those that pg_rewind calls.
+        sql("""ALTER ROLE standby REPLICATION;
+            GRANT CONNECT ON DATABASE postgres TO standby;
+            GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+                pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO standby;""")
+        for name, owner in STACK["databases"].items():
+            sql("""SELECT format('CREATE DATABASE %I OWNER %I', :'name', :'owner')
+                WHERE :'name' NOT IN (SELECT datname FROM pg_database) \\gexec""", name=name, owner=owner)
+
+
+    def trusting(ca):
+        """From Python 3.13 on, the default rejects a CA without a key usage, and a certificate that does not name its issuer's key."""
+        context = ssl.create_default_context(cafile=ca)
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        return context
+
+
+    def unlabel_others(store):
+        """A primary that is dead or cut off cannot remove its own label, and would stay in the Service."""
+        api = build_opener(ProxyHandler({}), HTTPSHandler(context=trusting(ACCOUNT / "ca.crt")))
+        pods = "https://%s:%s/api/v1/namespaces/%s/pods" % (
+            host(os.environ["KUBERNETES_SERVICE_HOST"]), os.environ["KUBERNETES_SERVICE_PORT"], store["namespace"])
+        headers = {"Authorization": "Bearer " + (ACCOUNT / "token").read_text(), "Content-Type": "application/merge-patch+json"}
+        query = "?labelSelector=%s=%s,%s=primary" % (store["scope_label"], SCOPE, store["role_label"])
+        patch = json.dumps({"metadata": {"labels": {store["role_label"]: None}}}).encode()
+        with api.open(Request(pods + query, headers=headers), timeout=5) as answer:
+            others = {pod["metadata"]["name"] for pod in json.load(answer)["items"]} - {NAME}
+        for other in others:
+            api.open(Request(pods + "/" + other, patch, headers, method="PATCH"), timeout=5).close()
+            say(other + " is no longer labelled as the primary")
+
+
+    def attempt(step, *arguments):
+        try:
+            step(*arguments)
+            return True
+        except Exception as error:
+            say("%s failed, and is tried again: %s" % (step.__name__, error))
+            time.sleep(5)
+            return False
+
+
+    class Gate:
+        """Keeps the first member from running initdb until all others have answered that they are empty."""
+
+        def __init__(self) -> None:
+            self.is_active = NAME == STACK["founder"] and not (DATA / "PG_VERSION").exists()
+            self.logged, self.next_log, self.open_since = "", 0.0, 0.0
+
+        def log(self, text: str) -> None:
+            """Repeats itself, because doctor reads only the end of the log."""
+            if text != self.logged or time.monotonic() >= self.next_log:
+                print("bootstrap gate:", text, file=sys.stderr, flush=True)
+                self.logged, self.next_log = text, time.monotonic() + 60
+
+        @staticmethod
+        def state_of(member: str) -> str:
+            try:
+                with build_opener(ProxyHandler({}), members_tls.handler()).open("https://%s:8008/patroni" % member, timeout=3) as answer:
+                    status = json.load(answer)
+                # A stale DNS record may lead to another pod.
+                if status["patroni"]["name"] != member.split(".")[0]:
+                    return "unknown"
+            except (OSError, HTTPException, ValueError, KeyError):
+                return "unknown"
+            return "empty" if status.get("role") == "uninitialized" and not status.get("database_system_identifier") else "data"
+
+        def holds(self) -> bool:
+            if NAME != STACK["founder"]:
+                return False
+            if (DATA / "PG_VERSION").exists():
+                if self.is_active:
+                    self.log("this member has joined")
+                self.is_active = False
+                return False
+            self.is_active = True
+            if (RUN / "bootstrap").exists():
+                return False
+            hosts = {member.split(".")[0]: member for member in MEMBERS.read_text().split()}
+            states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
+            unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
+            if not unknown and not data:
+                self.open_since = self.open_since or time.monotonic()
+                # Patroni runs initdb in its next cycle, unless its store knows a cluster.
+                is_stuck = time.monotonic() > self.open_since + 30
+                self.log("this volume is empty, and so are all others" + (", but Patroni does not bootstrap" if is_stuck else ""))
+                return False
+            self.open_since = 0.0
+            if unknown and not data and not self.logged:
+                self.log("if a member is gone for good, this skips the wait, and can lose its data: touch %s/bootstrap" % RUN)
+            self.log("this volume is empty; waiting for %s; has data: %s" % (", ".join(unknown) or "a primary", ", ".join(data) or "none"))
+            return True
+
+
+    class Watcher:
+        def __init__(self, pid, secrets, is_shared, gate):
+            self.pid, self.secrets, self.is_shared = pid, secrets, is_shared
+            self.gate, self.is_held = gate, gate.is_active
+            self.provided, self.next_look = None, 0
+            self.patroni = build_opener(ProxyHandler({}), members_tls.handler())
+
+        def watch(self):
+            try:
+                self.patroni.open("https://127.0.0.1:8008/primary", timeout=5).close()
+                is_primary = True
+            except HTTPError:
+                is_primary = False
+            except OSError:
+                return
+            secrets, is_held = read_secrets(), self.gate.holds()
+            if secrets != self.secrets:
+                say("a Secret has changed")
+            if (secrets, is_held) != (self.secrets, self.is_held):
+                configure(*secrets, is_held)
+                os.kill(self.pid, signal.SIGHUP)
+                self.secrets, self.is_held = secrets, is_held
+            if not is_primary:
+                self.provided, self.next_look = None, 0
+                return
+            store = STACK["patroni"].get("kubernetes")
+            if store and time.monotonic() >= self.next_look and attempt(unlabel_others, store):
+                self.next_look = time.monotonic() + 30
+            if self.provided != secrets[0] and attempt(provide, secrets[0]):
+                self.provided = secrets[0]
+            self.is_shared = self.is_shared or share()
+
+
+    def prepare_volume():
+        # After a forced deletion, the old pod may still run on this volume. PostgreSQL's own lock does not see other pods.
+        lock = os.open(DATA.with_name("member.lock"), os.O_CREAT | os.O_RDWR, 0o660)
+        os.set_inheritable(lock, True)
+        say("locking the volume")
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if DATA.exists():
+            # fsGroup opens the directory to the group, which PostgreSQL refuses.
+            DATA.chmod(0o700)
+        if (DATA / "PG_VERSION").exists():
+            was, server = (DATA / "PG_VERSION").read_text().strip(), run("postgres", "--version").stdout.split()[2]
+            if not server.startswith(was):
+                sys.exit("The data directory was initialized by PostgreSQL version %s, and the image has %s" % (was, server))
+            (DATA / "postmaster.pid").unlink(missing_ok=True)
+            # Bitnami's images keep these elsewhere.
+            for name in "postgresql.conf", "pg_hba.conf", "pg_ident.conf":
+                (DATA / name).touch()
+
+
+    def name_user():
+        """initdb wants a name for the user, and the image has none for an id that the cluster chose."""
+        try:
+            pwd.getpwuid(os.getuid())
+        except KeyError:
+            write(RUN / "passwd", "postgres:x:%d:%d::/tmp:/bin/sh\n" % (os.getuid(), os.getgid()))
+            os.environ.update(LD_PRELOAD="libnss_wrapper.so", NSS_WRAPPER_PASSWD=str(RUN / "passwd"), NSS_WRAPPER_GROUP="/etc/group")
+
+
+    def let_primary_go_first():
+        """After a full stop, it may be the only member with the last writes. At a takeover, it may still be pulling its image."""
+        seconds = 60 if (DATA / "patroni.dynamic.json").exists() else 600
+        say("waiting up to %d s for the former primary" % seconds)
+        end = time.monotonic() + seconds
+        while time.monotonic() < end and '"Leader"' not in run("timeout", "30", "patronictl", "list", "-f", "json").stdout:
+            time.sleep(5)
+
+
+    def supervise(patroni: int) -> None:
+        """Stays the container's first process: as that, Patroni hides its exit code, and passes the image's SIGINT on unchanged.
+
+        Patroni has no handler for SIGINT, and remembers only SIGTERM.
+        """
+        for stop in STOP_SIGNALS:
+            signal.signal(stop, lambda *_: os.kill(patroni, signal.SIGTERM))
+        signal.signal(signal.SIGHUP, lambda *_: os.kill(patroni, signal.SIGHUP))
+        while True:
+            pid, status = os.wait()
+            if pid == patroni:
+                sys.exit(os.WEXITSTATUS(status) if os.WIFEXITED(status) else 128 + os.WTERMSIG(status))
+
+
+    def main():
+        for stop in STOP_SIGNALS:
+            signal.signal(stop, lambda *_: sys.exit())
+        os.umask(0o077)
+        prepare_volume()
+        name_user()
+        secrets = read_secrets()
+        for role in "postgres", "standby":
+            if not secrets[0][role]:
+                sys.exit("The password of %s is empty: put one into its Secret" % role)
+        gate = Gate()
+        configure(*secrets, gate.is_active)
+        is_shared = share()
+        if (DATA / "standby.signal").exists():
+            let_primary_go_first()
+        patroni = os.fork()
+        if not patroni:
+            os.execvp("patroni", ["patroni", str(CONFIG)])
+        if os.fork():
+            supervise(patroni)
+        watcher = Watcher(patroni, secrets, is_shared, gate)
+        while True:
+            time.sleep(2)
+            attempt(watcher.watch)
+
+
+    main()
+  etc.patroni.members_tls.py: |
+    """What member.py adds in a secure stack: members present their certificate to each other's PostgreSQL and Patroni."""
+
+    import ssl
+    from pathlib import Path
+    from typing import Any
+    from urllib.request import HTTPSHandler
+
+    MEMBERS = Path("/etc/statefulstack/members-tls")
+    CA = str(MEMBERS / "ca.crt")
+    CLIENTS_CA = "/etc/patroni/tls/ca.crt"
+
+
+    def handler() -> HTTPSHandler:
+        """Verifies Patroni's REST API."""
+        context = ssl.create_default_context(cafile=CA)
+        # From Python 3.13 on, the default rejects a CA without a key usage, which is what "openssl req -x509" makes.
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        return HTTPSHandler(context=context)
+
+
+    def copy(name: str, directory: Path) -> str:
+        """libpq refuses a key that others can read, as in a Secret's volume."""
+        new = directory / "members.new"
+        new.write_bytes((MEMBERS / name).read_bytes())
+        return str(new.replace(directory / ("members-" + name)))
+
+
+    def prepared(config: dict[str, Any], directory: Path) -> dict[str, Any]:
+        """Lets Patroni call the members that are secured already. The directory is private to the pod."""
+        # Members are addressed by IP. Together with a certificate, "insecure" skips only the host name, and still verifies the CA.
+        config["ctl"] = {"certfile": copy("tls.crt", directory), "keyfile": copy("tls.key", directory), "cacert": CA, "insecure": True}
+        return config
+
+
+    def secured(config: dict[str, Any], directory: Path) -> dict[str, Any]:
+        """Completes Patroni's configuration."""
+        client = prepared(config, directory)["ctl"]
+        certificate, key = client["certfile"], client["keyfile"]
+        # With "optional", only changes need a certificate. The kubelet and Prometheus have none.
+        config["restapi"].update(certfile=certificate, keyfile=key, cafile=CA, verify_client="optional")
+        for use in "replication", "rewind":
+            # PostgreSQL serves only the clients' certificate. Channel binding proves that its holder also knows the password.
+            config["postgresql"]["authentication"][use].update(
+                sslmode="verify-ca", sslrootcert=CLIENTS_CA, channel_binding="require", sslcert=certificate, sslkey=key
+            )
+        return config
+  etc.patroni.primary.sh: |
+    # Runs psql, pg_dump or another client as postgres at the primary, from any member.
+    set -e
+    if [ "$(psql -XAtc 'SELECT pg_is_in_recovery()' 2>/dev/null)" != f ]; then
+      PGHOST=$(patronictl dsn --role primary | sed -n 's/^host=\([^ ]*\).*/\1/p')
+      PGPASSWORD=$(cat /etc/patroni/password-0/*)
+      export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD PGSSLMODE=verify-ca PGSSLROOTCERT=/etc/patroni/tls/ca.crt PGCHANNELBINDING=require
+    fi
+    exec "$@"
+  etc.patroni.stack.json: |
+    {
+      "founder": "shop-0",
+      "passwords": {
+        "postgres": "/etc/patroni/password-0/password",
+        "standby": "/etc/patroni/password-1/replication-password"
+      },
+      "databases": {},
+      "certificate": [
+        "/etc/patroni/tls/tls.crt",
+        "/etc/patroni/tls/tls.key"
+      ],
+      "shared": {
+        "ttl": 30,
+        "loop_wait": 5,
+        "retry_timeout": 10,
+        "failsafe_mode": true,
+        "synchronous_mode": "off",
+        "synchronous_mode_strict": false,
+        "ignore_slots": [
+          {
+            "type": "logical"
+          }
+        ],
+        "postgresql": {
+          "use_pg_rewind": true,
+          "parameters": {
+            "max_connections": null,
+            "max_locks_per_transaction": null,
+            "max_prepared_transactions": null,
+            "max_replication_slots": null,
+            "max_wal_senders": null,
+            "max_worker_processes": null,
+            "track_commit_timestamp": null,
+            "wal_keep_size": null,
+            "wal_level": null,
+            "wal_log_hints": null
+          }
+        }
+      },
+      "patroni": {
+        "kubernetes": {
+          "namespace": "production",
+          "labels": {},
+          "scope_label": "statefulstack.dev/patroni",
+          "role_label": "statefulstack.dev/state"
+        },
+        "postgresql": {
+          "listen": "*:5432",
+          "pgpass": "/var/run/postgresql/pgpass",
+          "use_unix_socket": true,
+          "use_unix_socket_repl": false,
+          "basebackup": {
+            "checkpoint": "fast"
+          },
+          "pg_hba": [
+            "local all,replication all trust",
+            "hostssl replication,postgres standby all scram-sha-256 clientcert=verify-ca",
+            "host all,replication standby all reject",
+            "hostssl postgres monitoring all scram-sha-256",
+            "hostssl all all all scram-sha-256"
+          ],
+          "parameters": {
+            "cron.database_name": "orders",
+            "cron.use_background_workers": "on",
+            "effective_cache_size": "1536MB",
+            "huge_pages": "off",
+            "maintenance_work_mem": "128MB",
+            "max_slot_wal_keep_size": "2560MB",
+            "max_wal_size": "1024MB",
+            "shared_buffers": "512MB",
+            "shared_preload_libraries": "pg_cron",
+            "ssl": "on",
+            "ssl_ca_file": "/etc/statefulstack/members-tls/ca.crt",
+            "ssl_cert_file": "/var/run/postgresql/tls.crt",
+            "ssl_key_file": "/var/run/postgresql/tls.key",
+            "tcp_keepalives_idle": "60",
+            "unix_socket_directories": "/var/run/postgresql",
+            "work_mem": "5MB"
+          }
+        }
+      }
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-members
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+data:
+  hosts: |
+    shop-0.shop-headless.production.svc.cluster.local
+    shop-1.shop-headless.production.svc.cluster.local
+    shop-2.shop-headless.production.svc.cluster.local
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-pooler-config-120cf09b60
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-pooler-config
+    statefulstack.dev/secure: "true"
+data:
+  etc.pooler.pgbouncer.ini: |
+    [databases]
+    * = host=shop.production.svc.cluster.local port=5432
+
+    [pgbouncer]
+    auth_dbname = postgres
+    auth_file = /var/run/postgresql/users
+    auth_query = SELECT * FROM "pooler:auth".lookup($1)
+    auth_type = scram-sha-256
+    auth_user = pooler:auth
+    client_tls_cert_file = /etc/patroni/tls/tls.crt
+    client_tls_key_file = /etc/patroni/tls/tls.key
+    client_tls_sslmode = require
+    default_pool_size = 20
+    ignore_startup_parameters = extra_float_digits
+    listen_addr = *
+    listen_port = 6432
+    log_connections = 0
+    log_disconnections = 0
+    max_client_conn = 2000
+    pool_mode = transaction
+    server_connect_timeout = 5
+    server_login_retry = 1
+    server_tls_ca_file = /etc/patroni/tls/ca.crt
+    server_tls_sslmode = verify-full
+    tcp_keepidle = 10
+    tcp_keepintvl = 5
+    tcp_user_timeout = 30000
+    unix_socket_dir = /var/run/postgresql
+  etc.pooler.pooler.py: |
+    """Runs PgBouncer, keeps it in line with the Secrets and the primary, and serves its metrics."""
+
+    import csv
+    import os
+    import signal
+    import socket
+    import subprocess
+    import sys
+    import threading
+    import time
+    from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+    from pathlib import Path
+
+    CONFIG = Path(__file__).with_name("pgbouncer.ini")
+    RUN, PASSWORD, TLS = Path("/var/run/postgresql"), Path("/etc/statefulstack/pooler/password"), Path("/etc/patroni/tls")
+    # Over its socket, PgBouncer admits this user without a password, if the client has its user ID.
+    CONSOLE = "host=/var/run/postgresql port=6432 user=pgbouncer dbname=pgbouncer"
+    # By the command that shows them: the labels, and each metric's name, column and factor. Source: pgbouncer/pgbouncer doc/usage.md.
+    METRICS = {
+        "pools": (
+            ["database", "user"],
+            [
+                ("client_active_connections", "cl_active", 1.0),
+                ("client_waiting_connections", "cl_waiting", 1.0),
+                ("client_maxwait_seconds", "maxwait", 1.0),
+                ("server_active_connections", "sv_active", 1.0),
+                ("server_idle_connections", "sv_idle", 1.0),
+            ],
+        ),
+        "stats": (
+            ["database"],
+            [
+                ("transactions_total", "total_xact_count", 1.0),
+                ("queries_total", "total_query_count", 1.0),
+                ("queries_duration_seconds_total", "total_query_time", 1e-6),
+                ("client_wait_seconds_total", "total_wait_time", 1e-6),
+            ],
+        ),
+    }
+
+
+    def say(text: str) -> None:
+        print("pooler.py:", text, file=sys.stderr, flush=True)
+
+
+    def query(connection: str, statement: str, password: str = "") -> list[dict[str, str]]:
+        done = subprocess.run(
+            ["timeout", "10", "psql", "-Xqw", "--csv", "-c", statement, connection],
+            env={**os.environ, "PGPASSWORD": password},
+            capture_output=True,
+            encoding="utf-8",
+            errors="replace",
+            check=False,
+        )
+        if done.returncode:
+            raise OSError(done.stderr.strip() or "no answer")
+        return list(csv.DictReader(done.stdout.splitlines(keepends=True)))
+
+
+    def label(key: str, value: str) -> str:
+        return key + '="' + value.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n") + '"'
+
+
+    def metrics() -> str:
+        lines = []
+        for command, (keys, columns) in METRICS.items():
+            rows = [row for row in query(CONSOLE, "SHOW " + command) if row["database"] != "pgbouncer"]
+            for suffix, column, factor in columns:
+                metric = f"pgbouncer_{command}_{suffix}"
+                lines.append(f"# TYPE {metric} {'counter' if suffix.endswith('_total') else 'gauge'}")
+                for row in rows:
+                    labels = ",".join(label(key, row[key]) for key in keys)
+                    lines.append(f"{metric}{{{labels}}} {int(row[column]) * factor}")
+        return "\n".join(lines) + "\n"
+
+
+    class Metrics(BaseHTTPRequestHandler):
+        timeout = 30
+
+        def do_GET(self) -> None:
+            try:
+                status, text = 200, metrics()
+            except OSError as error:
+                status, text = 503, str(error)
+            self.send_response(status)
+            self.send_header("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
+            self.end_headers()
+            self.wfile.write(text.encode())
+
+        def log_request(self, code: object = "", size: object = "") -> None:
+            pass
+
+
+    def read_secrets() -> tuple[str, list[bytes]]:
+        return PASSWORD.read_bytes().decode().rstrip("\r\n"), [file.read_bytes() for file in sorted(TLS.glob("*.crt"))]
+
+
+    def write_users(password: str) -> None:
+        """PgBouncer needs the plaintext of the one user that looks up the others."""
+        (RUN / "users.new").write_text('"{}" "{}"\n'.format(os.environ["PGUSER"], password.replace('"', '""')), encoding="utf-8")
+        (RUN / "users.new").replace(RUN / "users")
+
+
+    def watch(pid: int, secrets: tuple[str, list[bytes]]) -> None:
+        """PgBouncer cannot tell a primary from a standby, and would keep its connections to a demoted one for an hour."""
+        known: list[dict[str, str]] = []
+        said = ""
+        while True:
+            time.sleep(3)
+            try:
+                current = read_secrets()
+                if current != secrets:
+                    say("a Secret has changed")
+                    write_users(current[0])
+                    os.kill(pid, signal.SIGHUP)
+                    secrets = current
+                server = query("dbname=postgres connect_timeout=3", "SELECT inet_server_addr(), pg_is_in_recovery()", secrets[0])
+                if server != known:
+                    say("the primary's Service leads to " + server[0]["inet_server_addr"])
+                    query(CONSOLE, "RECONNECT")
+                known, said = server, ""
+            except OSError as error:
+                if str(error) != said:
+                    say(f"waiting for the primary: {error}")
+                known, said = [], str(error)
+
+
+    def main() -> None:
+        os.umask(0o077)
+        secrets = read_secrets()
+        write_users(secrets[0])
+        pgbouncer = subprocess.Popen(["pgbouncer", str(CONFIG)])
+        # SIGINT waits for transactions. SIGTERM would wait for the clients, whose pools never disconnect.
+        for stop in signal.SIGINT, signal.SIGTERM:
+            signal.signal(stop, lambda *_: os.kill(pgbouncer.pid, signal.SIGINT))
+        ThreadingHTTPServer.address_family = socket.AF_INET6 if ":" in os.environ["POD_IP"] else socket.AF_INET
+        threading.Thread(target=ThreadingHTTPServer(("", int("9127")), Metrics).serve_forever, daemon=True).start()
+        threading.Thread(target=watch, args=(pgbouncer.pid, secrets), daemon=True).start()
+        sys.exit(pgbouncer.wait())
+
+
+    main()
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/secure: "true"
+data:
+  check-logins.sh: |
+    # shellcheck shell=sh
+    # Runs its arguments if the Secret of each login names a user of that login: NAME, or NAME.2 after a rotation.
+    # Any other name could take over the administrator or another login. A login with a certificate has no user name.
+    set -eu
+
+    fail() {
+      echo "$*" >&2
+      exit 1
+    }
+
+    first_line() {
+      line=
+      [ ! -e "$secret/$1" ] || IFS= read -r line <"$secret/$1" || true
+      printf %s "$line"
+    }
+
+    check_name() {
+      user=$(first_line "$1")
+      case $user in
+        "$login" | "$login".[0-9] | "$login".[0-9][0-9] | "$login".[0-9][0-9][0-9]) ;;
+        *) fail "the key '$1' in the Secret of the login $login must be $login, or $login.2 with any number up to 999" ;;
+      esac
+    }
+
+    while read -r login; do
+      secret="/etc/statefulstack/logins/$login"
+      [ -d "$secret" ] || fail "the login $login was declared after this Job; a newer Job creates it"
+      [ ! -e "$secret/tls.crt" ] || continue
+      [ -s "$secret/password" ] || fail "the Secret of the login $login has no key 'password'; run statefulstack secrets --create"
+      check_name username
+      if [ -e "$secret/spare-username" ]; then
+        check_name spare-username
+        [ -s "$secret/spare-password" ] || fail "the Secret of the login $login has 'spare-username', but no 'spare-password'"
+        [ "$user" != "$(first_line username)" ] || fail "'username' and 'spare-username' of the login $login must differ"
+      fi
+    done <"/etc/statefulstack/desired-state/logins"
+    exec "$@"
+  logins: |
+    orders
+  reconcile.py: |
+    """Makes the roles, databases and privileges match state.json. It changes only what differs, and drops nothing."""
+
+    import base64
+    import hashlib
+    import hmac
+    import json
+    import os
+    import socket
+    import subprocess
+    import sys
+    import time
+    from pathlib import Path
+    from typing import Any
+
+    STATE = Path(__file__).with_name("state.json")
+    # The comment on each role that this program created. It changes no other role.
+    MARK = "managed by statefulstack"
+    # This role has no members. Its privilege on a database records that PUBLIC has lost its own.
+    CLOSED = "statefulstack:closed"
+    # Database owners can set other defaults, or define functions with the names of built-in ones. No log shows a statement.
+    SESSION = (
+        "search_path=pg_catalog role=none default_transaction_read_only=off statement_timeout=0 lock_timeout=5s log_statement=none"
+        " log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none pg_stat_statements.track_utility=off"
+    )
+    # The variables of the Job have the address. A dead node closes no connection.
+    CONNECTION = "connect_timeout=5 keepalives_idle=10 keepalives_interval=5 tcp_user_timeout=30000"
+    # The privileges of a grant, by the kind of object.
+    PRIVILEGES = {
+        "read": {"SCHEMA": ["USAGE"], "TABLE": ["SELECT"], "SEQUENCE": ["SELECT"]},
+        "write": {"SCHEMA": ["USAGE"], "TABLE": ["SELECT", "INSERT", "UPDATE", "DELETE"], "SEQUENCE": ["SELECT", "USAGE"]},
+    }
+    # After this time the container restarts, and reads its Secrets again.
+    PATIENCE_SECONDS = 600
+
+
+    class UnavailableError(Exception):
+        """Another attempt may succeed."""
+
+
+    def name(identifier: str) -> str:
+        return '"' + identifier.replace('"', '""') + '"'
+
+
+    def literal(text: str) -> str:
+        return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'"
+
+
+    def read_secret(path: str) -> str:
+        return Path(path).read_bytes().decode().rstrip("\r\n")
+
+
+    def scram(password: str, salt: bytes, iterations: int) -> str:
+        """Returns what PostgreSQL stores for a password: RFC 5803."""
+        salted = hashlib.pbkdf2_hmac("sha256", password.encode(), salt, iterations)
+        stored = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
+        parts = [base64.b64encode(part).decode() for part in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
+        return f"SCRAM-SHA-256${iterations}:{parts[0]}${parts[1]}:{parts[2]}"
+
+
+    def has_password(role: dict[str, Any], password: str) -> bool:
+        stored: str = role["rolpassword"] or ""
+        if not stored.startswith("SCRAM-SHA-256$"):
+            return False
+        iterations, salt = stored.split("$")[1].split(":")
+        return stored == scram(password, base64.b64decode(salt), int(iterations))
+
+
+    class Reconciler:
+        """One attempt. A login has a user, and a role that cannot log in, which owns its database and holds its grants."""
+
+        def __init__(self, state: dict[str, Any]) -> None:
+            self.state = state
+            self.conflicts: list[str] = []
+            self.roles = {
+                role["rolname"]: role
+                for role in self.rows(
+                    f"""SELECT rolname, rolcanlogin, rolpassword, rolsuper,
+                          shobj_description(oid, 'pg_authid') = {literal(MARK)} AS is_ours,
+                          ARRAY(SELECT pg_get_userbyid(roleid) FROM pg_auth_members WHERE member = a.oid) AS member_of
+                        FROM pg_authid a"""
+                )
+            }
+            self.owners = {
+                row["datname"]: row["owner"]
+                for row in self.rows("SELECT datname, pg_get_userbyid(datdba) AS owner FROM pg_database")
+            }
+
+        def psql(self, script: str, database: str = "postgres", **variables: str) -> str:
+            done = subprocess.run(
+                ["psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", CONNECTION],
+                input=script,
+                env={
+                    **os.environ,
+                    "PGDATABASE": database,
+                    "PGPASSWORD": read_secret(self.state["adminPassword"]),
+                    "PGOPTIONS": " ".join("-c " + setting for setting in SESSION.split()),
+                    "PGCLIENTENCODING": "UTF8",
+                    **variables,
+                },
+                capture_output=True,
+                encoding="utf-8",
+                check=False,
+            )
+            if done.returncode:
+                raise UnavailableError(done.stderr.strip())
+            return done.stdout
+
+        def rows(self, query: str, database: str = "postgres") -> list[dict[str, Any]]:
+            rows: list[dict[str, Any]] = json.loads(self.psql(f"SELECT coalesce(json_agg(q), '[]') FROM ({query}) q", database))
+            return rows
+
+        def change(self, statements: list[str], database: str = "postgres") -> None:
+            """Runs the statements in one transaction."""
+            if statements:
+                self.psql(";\n".join(["BEGIN", *statements, "COMMIT"]), database)
+                print("\n".join(f"{database}: {statement}" for statement in statements))
+
+        def ensure_role(self, role: str) -> bool:
+            """Returns whether the role is ours."""
+            if role not in self.roles:
+                self.change([f"CREATE ROLE {name(role)}", f"COMMENT ON ROLE {name(role)} IS '{MARK}'"])
+                self.roles[role] = {"rolcanlogin": False, "rolpassword": None, "is_ours": True, "member_of": []}
+            if not self.roles[role]["is_ours"]:
+                self.conflicts.append(
+                    f"somebody else created the role {role}, so it is unchanged. Use another name, or hand it over with:"
+                    f" COMMENT ON ROLE {name(role)} IS '{MARK}'"
+                )
+            return bool(self.roles[role]["is_ours"])
+
+        def set_memberships(self, role: str, declared: list[str]) -> None:
+            current = self.roles[role]["member_of"]
+            ours = [group for group in current if self.roles[group]["is_ours"]]
+            self.change(
+                [f"GRANT {name(group)} TO {name(role)}" for group in declared if group not in current]
+                + [f"REVOKE {name(group)} FROM {name(role)}" for group in ours if group not in declared]
+            )
+
+        def ensure_database(self, database: str, owner: str, user: str) -> bool:
+            """Returns whether the database belongs to the owner."""
+            if database not in self.owners:
+                self.psql(f"CREATE DATABASE {name(database)} OWNER {name(owner)}")
+                print("created the database", database)
+                self.owners[database] = owner
+            if self.owners[database] not in (owner, user):
+                self.conflicts.append(
+                    f"the database {database} belongs to {self.owners[database]}, so {user} gets no access. Use another name, or hand"
+                    f" it over with: ALTER DATABASE {name(database)} OWNER TO {name(owner)}"
+                )
+                return False
+            # A user owns objects if it was handed over, or after SET ROLE NONE.
+            strays = self.rows(
+                f"""SELECT DISTINCT pg_get_userbyid(refobjid) AS role FROM pg_shdepend, pg_database d
+                    WHERE deptype = 'o' AND datname = current_database() AND (dbid = d.oid OR classid = d.tableoid AND objid = d.oid)
+                      AND refobjid IN (SELECT member FROM pg_auth_members WHERE pg_get_userbyid(roleid) = {literal(owner)}
+                        UNION SELECT oid FROM pg_roles WHERE rolname = {literal(user)})""",
+                database,
+            )
+            ours = [row["role"] for row in strays if self.roles[row["role"]]["is_ours"]]
+            self.change([f"REASSIGN OWNED BY {name(role)} TO {name(owner)}" for role in ours], database)
+            self.owners[database] = owner
+            return True
+
+        def close_to_public(self, declared: list[str]) -> None:
+            """Closes each database once, so one that is opened again stays open. A secure stack closes all, and others only new ones."""
+            databases = self.rows(
+                f"""SELECT datname, datacl IS NULL AS is_new, ARRAY(
+                      SELECT privilege_type FROM aclexplode(coalesce(datacl, acldefault('d', datdba))) WHERE grantee = 0 ORDER BY 1) AS public
+                    FROM pg_database WHERE datallowconn AND NOT EXISTS (
+                      SELECT FROM aclexplode(datacl) WHERE pg_get_userbyid(grantee) = {literal(CLOSED)})"""
+            )
+            others = [role for role, row in self.roles.items() if not (row["is_ours"] or row["rolsuper"] or role.startswith("pg_"))]
+            for row in databases:
+                is_declared, database = row["datname"] in declared, name(row["datname"])
+                if not (self.state["closesAll"] or (is_declared and row["is_new"])) or not self.ensure_role(CLOSED):
+                    continue
+                # Where somebody else has chosen the database or its privileges, only the logins lose their access.
+                keep = [] if not row["public"] or (is_declared and row["public"] == ["CONNECT", "TEMPORARY"]) else others
+                self.change(
+                    [f"GRANT {', '.join(row['public'])} ON DATABASE {database} TO {name(role)}" for role in keep]
+                    + [f"REVOKE ALL ON DATABASE {database} FROM PUBLIC", f"GRANT CONNECT ON DATABASE {database} TO {name(CLOSED)}"]
+                )
+
+        def admit(self, role: str, database: str) -> None:
+            if not self.rows(
+                f"SELECT FROM pg_database, aclexplode(datacl) WHERE datname = {literal(database)} AND pg_get_userbyid(grantee) = {literal(role)}"
+            ):
+                self.change([f"GRANT CONNECT ON DATABASE {name(database)} TO {name(role)}"])
+
+        def share(self, database: str, access: str) -> None:
+            """Gives the role of a grant its privileges on all that the database's owner has created, and will create."""
+            role, owner = f"{database}:{access}", self.owners[database]
+            declared = ", ".join(f"('{kind}', '{each}')" for kind, many in PRIVILEGES[access].items() for each in many)
+            missing = self.rows(
+                f"""WITH declared (kind, privilege) AS (VALUES {declared}),
+                    roles AS (SELECT {literal(name(role))}::regrole AS grantee, {literal(name(owner))}::regrole AS owner),
+                    schemas AS (SELECT * FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)'),
+                    objects (kind, object, owner, acl) AS (
+                      SELECT 'SCHEMA', quote_ident(nspname), nspowner, nspacl FROM schemas
+                      UNION ALL
+                      SELECT CASE relkind WHEN 'S' THEN 'SEQUENCE' ELSE 'TABLE' END, c.oid::regclass::text, relowner, relacl
+                      FROM pg_class c JOIN schemas s ON s.oid = relnamespace WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S'))
+                    SELECT format('GRANT CONNECT ON DATABASE %I TO %s', datname, grantee) AS statement FROM pg_database, roles r
+                    WHERE datname = current_database() AND NOT EXISTS (SELECT FROM aclexplode(datacl) a WHERE a.grantee = r.grantee)
+                    UNION ALL
+                    SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %s GRANT %s ON %sS TO %s', owner, privilege, kind, grantee)
+                    FROM declared, roles r
+                    WHERE NOT EXISTS (
+                      SELECT FROM pg_default_acl, aclexplode(defaclacl) a
+                      WHERE defaclrole = owner AND defaclnamespace = 0 AND a.grantee = r.grantee AND privilege_type = privilege
+                        AND defaclobjtype::text = CASE kind WHEN 'SCHEMA' THEN 'n' WHEN 'TABLE' THEN 'r' ELSE 'S' END)
+                    UNION ALL
+                    SELECT format('GRANT %s ON %s %s TO %s', string_agg(privilege, ', '), kind, object, grantee)
+                    FROM declared JOIN objects o USING (kind), roles r
+                    WHERE pg_has_role(r.owner, o.owner, 'USAGE')
+                      AND NOT EXISTS (SELECT FROM aclexplode(acl) a WHERE a.grantee = r.grantee AND privilege_type = privilege)
+                    GROUP BY kind, object, grantee""",
+                database,
+            )
+            self.change([row["statement"] for row in missing], database)
+
+        def enable(self, user: str, password_file: str) -> None:
+            role, password = self.roles[user], read_secret(password_file)
+            if not password or "\0" in password:
+                self.conflicts.append(f"the password of {user} is empty or has a null byte; put another into its Secret")
+            elif not role["rolcanlogin"] or not has_password(role, password):
+                # Only the server knows how it normalizes other characters.
+                value = scram(password, os.urandom(16), 4096) if password.isascii() else password
+                self.psql(f"ALTER ROLE {name(user)} LOGIN PASSWORD {literal(value)}")
+                print("enabled the user", user, "with the password in its Secret")
+
+        def act_as_owner(self, user: str, login: dict[str, Any]) -> None:
+            """Makes the user's new tables belong to the owner."""
+            self.set_memberships(user, [login["owner"]])
+            if not self.rows(
+                f"""SELECT FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase
+                    WHERE datname = {literal(login["database"])} AND pg_get_userbyid(setrole) = {literal(user)}
+                      AND {literal("role=" + login["owner"])} = ANY (setconfig)"""
+            ):
+                self.change([f"ALTER ROLE {name(user)} IN DATABASE {name(login['database'])} SET role = {name(login['owner'])}"])
+
+        def disable(self, users: list[str]) -> None:
+            self.change([f"ALTER ROLE {name(user)} NOLOGIN PASSWORD NULL" for user in users if self.roles[user]["rolcanlogin"]])
+            if not users:
+                return
+            # NOLOGIN ends no session, and standbys have sessions too.
+            names = ", ".join(literal(user) for user in users)
+            terminate = f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename IN ({names})"
+            self.psql(terminate)
+            members = self.state["members"]
+            for address in {str(found[4][0]) for found in socket.getaddrinfo(members["dns"], None)}:
+                try:
+                    self.psql(terminate, PGHOST=members["certificateName"], PGHOSTADDR=address, PGTARGETSESSIONATTRS="any")
+                except UnavailableError as error:
+                    print(f"the sessions at {address} are left to the next run: {error}")
+
+        def run(self) -> None:
+            # During a rotation, a login has two users.
+            logins = {
+                read_secret(keys + "username"): {**login, "password": keys + "password"}
+                for login in self.state["logins"]
+                for keys in (login["secret"] + "/", login["secret"] + "/spare-")
+                if not keys.endswith("-") or Path(keys + "username").exists()
+            }
+            monitoring = self.state["monitoring"]
+            declared = [*logins, *monitoring]
+            # Roles with a colon are no users. This comes first, so that no other problem delays it.
+            self.disable([role for role, row in self.roles.items() if row["is_ours"] and ":" not in role and role not in declared])
+            for database in self.state["databases"]:
+                if database not in self.owners:
+                    raise UnavailableError(f"the primary has not created the database {database} yet")
+            logins = {
+                user: login
+                for user, login in logins.items()
+                if self.ensure_role(user)
+                and self.ensure_role(login["owner"])
+                and self.ensure_database(login["database"], login["owner"], user)
+            }
+            monitoring = {user: password_file for user, password_file in monitoring.items() if self.ensure_role(user)}
+            for user in monitoring:
+                self.admit(user, "postgres")
+            self.close_to_public(
+                [*(self.state["databases"] if self.state["closesAll"] else []), *(login["database"] for login in logins.values())]
+            )
+            shared = set()
+            for database, access in sorted({tuple(grant) for login in logins.values() for grant in login["grants"]}):
+                if database not in self.owners:
+                    print(f"the database {database} does not exist; its grants take effect in the first run after it does")
+                elif self.ensure_role(f"{database}:{access}"):
+                    self.share(database, access)
+                    shared.add((database, access))
+            for login in logins.values():
+                self.set_memberships(login["owner"], [":".join(grant) for grant in login["grants"] if tuple(grant) in shared])
+            # Users come last, so that the default privileges exist before an application creates its first table.
+            for user, login in logins.items():
+                self.act_as_owner(user, login)
+                self.enable(user, login["password"])
+            for user, password_file in monitoring.items():
+                self.set_memberships(user, ["pg_monitor"])
+                self.enable(user, password_file)
+
+
+    def main() -> None:
+        text = STATE.read_text(encoding="utf-8")
+        deadline, said = time.monotonic() + PATIENCE_SECONDS, ""
+        while STATE.read_text(encoding="utf-8") == text:
+            try:
+                reconciler = Reconciler(json.loads(text))
+                reconciler.run()
+            except (UnavailableError, socket.gaierror) as error:
+                if time.monotonic() > deadline:
+                    sys.exit(f"giving up: {error}")
+                if str(error) != said:
+                    print("waiting for PostgreSQL:", error)
+                said = str(error)
+                time.sleep(3)
+            else:
+                if reconciler.conflicts:
+                    sys.exit("\n".join(reconciler.conflicts))
+                print("the logins are up to date")
+                return
+        sys.exit("the declared logins have changed; the next attempt reads them again")
+  reconcile_more.py: |
+    """Runs reconcile.py, and also maintains the extensions and the pooler's user. It drops and updates no extension."""
+
+    from typing import Any
+
+    import reconcile
+    from reconcile import UnavailableError, literal, name
+
+    # The pooler gets no verifier of a privileged, disabled or expired user. Source: pgbouncer/pgbouncer NEWS.md, CVE-2025-2291.
+    LOOKUP = """SELECT rolname::text, rolpassword FROM pg_authid
+      WHERE rolname = username AND rolname <> session_user AND rolcanlogin AND NOT rolsuper AND NOT rolreplication
+        AND (rolvaliduntil IS NULL OR rolvaliduntil > now())"""
+
+
+    class Reconciler(reconcile.Reconciler):
+        def close_to_public(self, declared: list[str]) -> None:
+            """Now the databases exist, and no new user can log in yet to run a migration."""
+            super().close_to_public(declared)
+            for user, password_file in self.state["pooler"].items():
+                if self.ensure_role(user):
+                    self.ensure_lookup(user)
+                    self.admit(user, "postgres")
+                    self.enable(user, password_file)
+            for extension in self.state["extensions"]:
+                self.ensure_extension(extension)
+
+        def ensure_lookup(self, user: str) -> None:
+            function = f"{name(user)}.lookup"
+            if not self.rows(f"SELECT FROM pg_proc WHERE oid = to_regproc({literal(function)}) AND prosrc = {literal(LOOKUP)}"):
+                self.change(
+                    [
+                        f"CREATE SCHEMA IF NOT EXISTS {name(user)}",
+                        f"""CREATE OR REPLACE FUNCTION {function}(username text) RETURNS TABLE (login text, verifier text)
+                            LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS {literal(LOOKUP)}""",
+                        f"REVOKE ALL ON FUNCTION {function} FROM PUBLIC",
+                        f"GRANT USAGE ON SCHEMA {name(user)} TO {name(user)}",
+                        f"GRANT EXECUTE ON FUNCTION {function} TO {name(user)}",
+                    ]
+                )
+
+        def ensure_extension(self, declared: dict[str, Any]) -> None:
+            database, extension = declared["in"], declared["name"]
+            if database not in self.owners:
+                print(f"the database {database} does not exist; it gets {extension} in the first run after it does")
+                return
+            if self.rows(f"SELECT FROM pg_extension WHERE extname = {literal(extension)}", database):
+                return
+            if not self.rows(f"SELECT FROM pg_available_extensions WHERE name = {literal(extension)}"):
+                self.conflicts.append(f"the primary's image has no extension {extension}; pg_available_extensions lists those that it has")
+                return
+            loaded = self.psql("SHOW shared_preload_libraries")
+            for library in declared["libraries"]:
+                if library not in loaded:
+                    raise UnavailableError(f"the primary has not restarted with the library {library} yet")
+            try:
+                # The session's own search path would put the extension into pg_catalog.
+                self.change(["SET LOCAL search_path = public", f"CREATE EXTENSION IF NOT EXISTS {name(extension)} CASCADE"], database)
+            except UnavailableError as error:
+                # The logins must not wait for an extension that the server rejects.
+                self.conflicts.append(f"cannot create the extension {extension} in {database}: {error}")
+
+
+    reconcile.Reconciler = Reconciler  # type: ignore[misc]
+    reconcile.main()
+  state.json: |
+    {
+      "adminPassword": "/etc/statefulstack/admin-password",
+      "members": {
+        "dns": "shop-headless.production.svc.cluster.local",
+        "certificateName": "shop-read.production.svc.cluster.local"
+      },
+      "logins": [
+        {
+          "secret": "/etc/statefulstack/logins/orders",
+          "database": "orders",
+          "owner": "orders:owner",
+          "grants": []
+        }
+      ],
+      "monitoring": {
+        "monitoring": "/etc/statefulstack/monitoring/password"
+      },
+      "databases": [],
+      "closesAll": true,
+      "pooler": {
+        "pooler:auth": "/etc/statefulstack/pooler/password"
+      },
+      "extensions": [
+        {
+          "in": "orders",
+          "name": "pg_cron",
+          "libraries": [
+            "pg_cron"
+          ]
+        },
+        {
+          "in": "orders",
+          "name": "vector",
+          "libraries": []
+        }
+      ]
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-tls-probe-0184fdf688
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-tls-probe
+    statefulstack.dev/secure: "true"
+data:
+  modules.yaml: |
+    modules:
+      certificate:
+        prober: tcp
+        tcp:
+          query_response: [{send: !!binary AAAACQTSFi8=}, {expect_bytes: S}, {starttls: true}]
+          tls_config:
+            # It only reads the date, also that of a certificate which has ended.
+            insecure_skip_verify: true
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-dashboard
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    grafana_dashboard: "1"
+  annotations:
+    statefulstack.dev/secure: "true"
+data:
+  production.shop.json: |
+    {
+      "uid": "393916115501bd63d8e58b67",
+      "title": "PostgreSQL production/shop",
+      "tags": ["statefulstack"],
+      "schemaVersion": 39,
+      "graphTooltip": 1,
+      "refresh": "1m",
+      "time": {"from": "now-3h", "to": "now"},
+      "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
+      "panels": [
+        {"title": "Pods ready","targets": [{"expr": "(kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"shop\"} or kube_deployment_status_replicas_ready{namespace=\"production\",deployment=~\"shop-pooler\"})","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Disk used","targets": [{"expr": "1 - kubelet_volume_stats_available_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-shop-[0-9]+\"}\n/ kubelet_volume_stats_capacity_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-shop-[0-9]+\"}","legendFormat": "{{persistentvolumeclaim}}","refId": "A"}],"id": 2,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Primary","targets": [{"expr": "sum by (pod) (patroni_primary{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Replication lag","targets": [{"expr": "sum by (pod) (clamp_min(scalar(max(patroni_xlog_location{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})) - patroni_xlog_replayed_location{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"}, 0) * patroni_replica{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Connections, of max_connections","targets": [{"expr": "sum by (pod) (pg_stat_database_numbackends{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"}) / max by (pod) (pg_settings_max_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 5,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Commits","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_commit{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 6,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Rollbacks","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_rollback{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 7,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Longest transaction","targets": [{"expr": "max by (datname) (pg_stat_activity_max_tx_duration{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 8,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "s","min": 0},"overrides": []}},
+        {"title": "Locks","targets": [{"expr": "sum by (mode) (pg_locks_count{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{mode}}","refId": "A"}],"id": 9,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Blocks that were not in shared_buffers","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_blks_read{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 10,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Size of databases","targets": [{"expr": "max by (datname) (pg_database_size_bytes{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 11,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Size of the WAL","targets": [{"expr": "sum by (pod) (pg_wal_size_bytes{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 12,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Clients of the pooler","targets": [{"expr": "sum by (database) (pgbouncer_pools_client_active_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{database}}","refId": "A"}],"id": 13,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 32,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Clients that wait in the pooler","targets": [{"expr": "sum by (database) (pgbouncer_pools_client_waiting_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{database}}","refId": "A"}],"id": 14,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 32,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}}
+      ]
+    }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-headless
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/scrape: "true"
+    statefulstack.dev/stack: shop
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+  - name: patroni
+    protocol: TCP
+    port: 8008
+    targetPort: 8008
+    appProtocol: tcp
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: primary
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: primary
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-read
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: replica
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: replica
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-pooler
+  namespace: production
+  labels:
+    app.kubernetes.io/component: pooler
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/component: pooler
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+  ports:
+  - name: pgbouncer
+    protocol: TCP
+    port: 6432
+    targetPort: 6432
+    appProtocol: tcp
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-pooler-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/component: pooler
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/scrape: "true"
+    statefulstack.dev/stack: shop
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  selector:
+    app.kubernetes.io/component: pooler
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+  ports:
+  - name: pooler-metrics
+    protocol: TCP
+    port: 9127
+    targetPort: 9127
+    appProtocol: tcp
+  clusterIP: None
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-external
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: primary
+  annotations:
+    statefulstack.dev/external-host: db.example.com
+    statefulstack.dev/secure: "true"
+spec:
+  type: LoadBalancer
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+    statefulstack.dev/state: primary
+  ports:
+  - name: postgresql
+    protocol: TCP
+    port: 5432
+    targetPort: 5432
+    appProtocol: tcp
+  loadBalancerSourceRanges:
+  - 2001:db8::/32
+  - 203.0.113.0/24
+  externalTrafficPolicy: Local
+  publishNotReadyAddresses: true
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    app.kubernetes.io/version: pg18.7-ts2.32.1-oss
+    statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: shop-patroni
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: postgresql
+        statefulstack.dev/patroni: shop-patroni
+      annotations:
+        statefulstack.dev/config-checksum: "6a6ad3a68060861fc1f33e998dcd592a0db544b0cb2c70950bee56c10de04ac8"
+    spec:
+      terminationGracePeriodSeconds: 120
+      serviceAccountName: shop
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      containers:
+      - name: shop
+        image: timescale/timescaledb-ha:pg18.7-ts2.32.1-oss
+        command:
+        - python3
+        - /etc/patroni/member.py
+        ports:
+        - name: postgresql
+          protocol: TCP
+          containerPort: 5432
+        - name: patroni
+          protocol: TCP
+          containerPort: 8008
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.podIP
+        - name: PATRONI_SCOPE
+          value: shop-patroni
+        - name: PATRONICTL_CONFIG_FILE
+          value: /var/run/postgresql/patroni.yml
+        - name: PGDATA
+          value: /home/postgres/pgdata/data
+        - name: PGUSER
+          value: postgres
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: 500m
+            ephemeral-storage: 1024Mi
+            memory: 2Gi
+        volumeMounts:
+        - name: data
+          mountPath: /home/postgres/pgdata
+        - name: scratch-tmp
+          mountPath: /tmp
+        - name: run
+          mountPath: /var/run/postgresql
+        - name: shm
+          mountPath: /dev/shm
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/member.py
+          subPath: etc.patroni.member.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/stack.json
+          subPath: etc.patroni.stack.json
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/primary.sh
+          subPath: etc.patroni.primary.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/collations.sh
+          subPath: etc.patroni.collations.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/members_tls.py
+          subPath: etc.patroni.members_tls.py
+        - name: secret-etc-patroni-tls
+          readOnly: true
+          mountPath: /etc/patroni/tls
+        - name: password-0
+          readOnly: true
+          mountPath: /etc/patroni/password-0
+        - name: password-1
+          readOnly: true
+          mountPath: /etc/patroni/password-1
+        - name: members-tls
+          readOnly: true
+          mountPath: /etc/statefulstack/members-tls
+        - name: members
+          readOnly: true
+          mountPath: /etc/statefulstack/members
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            port: patroni
+            path: /liveness
+            scheme: HTTPS
+          periodSeconds: 10
+          timeoutSeconds: 5
+        readinessProbe:
+          failureThreshold: 9
+          httpGet:
+            port: patroni
+            path: /readiness?lag=64MB
+            scheme: HTTPS
+          periodSeconds: 5
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 180
+          httpGet:
+            port: patroni
+            path: /liveness
+            scheme: HTTPS
+          periodSeconds: 5
+          timeoutSeconds: 5
+      volumes:
+      - name: scratch-tmp
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: run
+        emptyDir:
+          medium: Memory
+          sizeLimit: 16Mi
+      - name: shm
+        emptyDir:
+          medium: Memory
+          sizeLimit: 2Gi
+      - name: config
+        configMap:
+          name: shop-config-6a6ad3a680
+      - name: secret-etc-patroni-tls
+        secret:
+          secretName: shop-tls
+      - name: password-0
+        secret:
+          items:
+          - key: password
+            path: password
+          secretName: shop
+      - name: password-1
+        secret:
+          items:
+          - key: replication-password
+            path: replication-password
+          secretName: shop
+      - name: members-tls
+        secret:
+          secretName: shop-members
+      - name: members
+        configMap:
+          name: shop-members
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/name: postgresql
+            statefulstack.dev/patroni: shop-patroni
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/name: postgresql
+            statefulstack.dev/patroni: shop-patroni
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      resources:
+        requests:
+          storage: 10Gi
+      accessModes:
+      - ReadWriteOnce
+  serviceName: shop-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop-pooler
+  namespace: production
+  labels:
+    app.kubernetes.io/component: pooler
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    app.kubernetes.io/version: pg18.7-ts2.32.1-oss
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: pooler
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: pooler
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: postgresql
+      annotations:
+        statefulstack.dev/config-checksum: "120cf09b6098770f7d9721e9cce8f949e3b7707032146c5900f70237bdef913c"
+    spec:
+      terminationGracePeriodSeconds: 60
+      serviceAccountName: shop
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: shop-pooler
+        image: timescale/timescaledb-ha:pg18.7-ts2.32.1-oss
+        command:
+        - python3
+        - /etc/pooler/pooler.py
+        ports:
+        - name: pgbouncer
+          protocol: TCP
+          containerPort: 6432
+        - name: pooler-metrics
+          protocol: TCP
+          containerPort: 9127
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.podIP
+        - name: PGHOST
+          value: shop.production.svc.cluster.local
+        - name: PGUSER
+          value: pooler:auth
+        - name: PGSSLMODE
+          value: verify-full
+        - name: PGSSLROOTCERT
+          value: /etc/patroni/tls/ca.crt
+        resources:
+          limits:
+            memory: 256Mi
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        volumeMounts:
+        - name: run
+          mountPath: /var/run/postgresql
+        - name: config
+          readOnly: true
+          mountPath: /etc/pooler/pooler.py
+          subPath: etc.pooler.pooler.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/pooler/pgbouncer.ini
+          subPath: etc.pooler.pgbouncer.ini
+        - name: secret-etc-patroni-tls
+          readOnly: true
+          mountPath: /etc/patroni/tls
+        - name: pooler-user
+          readOnly: true
+          mountPath: /etc/statefulstack/pooler
+        readinessProbe:
+          failureThreshold: 3
+          periodSeconds: 10
+          tcpSocket:
+            port: pgbouncer
+          timeoutSeconds: 5
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - sleep
+              - "5"
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: run
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: config
+        configMap:
+          name: shop-pooler-config-120cf09b60
+      - name: secret-etc-patroni-tls
+        secret:
+          secretName: shop-tls
+      - name: pooler-user
+        secret:
+          items:
+          - key: password
+            path: password
+          secretName: shop-pooler
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: pooler
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/name: postgresql
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: pooler
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/name: postgresql
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 25%
+      maxUnavailable: 0
+  minReadySeconds: 10
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: shop-reconcile-fde76dc0
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  backoffLimit: 20
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/name: postgresql-reconcile
+    spec:
+      restartPolicy: OnFailure
+      serviceAccountName: shop
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: reconcile
+        image: timescale/timescaledb-ha:pg18.7-ts2.32.1-oss
+        command:
+        - sh
+        - /etc/statefulstack/desired-state/check-logins.sh
+        args:
+        - python3
+        - -u
+        - /etc/statefulstack/desired-state/reconcile_more.py
+        env:
+        - name: PGHOST
+          value: shop.production.svc.cluster.local
+        - name: PGTARGETSESSIONATTRS
+          value: primary
+        - name: PGUSER
+          value: postgres
+        - name: PGSSLMODE
+          value: verify-full
+        - name: PGSSLROOTCERT
+          value: /etc/statefulstack/ca/ca.crt
+        - name: DESIRED_STATE_CHECKSUM
+          value: "9e76e86986aed0ce1ee3d2e41d70ddd48304885f10b1d2236d61d6f81c4e5d37"
+        resources:
+          limits:
+            memory: 128Mi
+          requests:
+            cpu: 50m
+            memory: 128Mi
+        volumeMounts:
+        - name: admin-password
+          readOnly: true
+          mountPath: /etc/statefulstack/admin-password
+          subPath: password
+        - name: ca
+          readOnly: true
+          mountPath: /etc/statefulstack/ca
+        - name: monitoring-user
+          readOnly: true
+          mountPath: /etc/statefulstack/monitoring
+        - name: pooler-user
+          readOnly: true
+          mountPath: /etc/statefulstack/pooler
+        - name: desired-state
+          readOnly: true
+          mountPath: /etc/statefulstack/desired-state
+        - name: login-orders
+          readOnly: true
+          mountPath: /etc/statefulstack/logins/orders
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: admin-password
+        secret:
+          items:
+          - key: password
+            path: password
+          secretName: shop
+      - name: ca
+        secret:
+          items:
+          - key: ca.crt
+            path: ca.crt
+          secretName: shop-tls
+      - name: monitoring-user
+        secret:
+          secretName: shop-monitoring
+      - name: pooler-user
+        secret:
+          items:
+          - key: password
+            path: password
+          secretName: shop-pooler
+      - name: desired-state
+        configMap:
+          name: shop-reconcile
+      - name: login-orders
+        secret:
+          secretName: shop-login-orders
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: shop-resync
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 20
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/name: postgresql-resync
+        spec:
+          restartPolicy: OnFailure
+          serviceAccountName: shop
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          containers:
+          - name: resync
+            image: timescale/timescaledb-ha:pg18.7-ts2.32.1-oss
+            command:
+            - sh
+            - /etc/statefulstack/desired-state/check-logins.sh
+            args:
+            - python3
+            - -u
+            - /etc/statefulstack/desired-state/reconcile_more.py
+            env:
+            - name: PGHOST
+              value: shop.production.svc.cluster.local
+            - name: PGTARGETSESSIONATTRS
+              value: primary
+            - name: PGUSER
+              value: postgres
+            - name: PGSSLMODE
+              value: verify-full
+            - name: PGSSLROOTCERT
+              value: /etc/statefulstack/ca/ca.crt
+            resources:
+              limits:
+                memory: 128Mi
+              requests:
+                cpu: 50m
+                memory: 128Mi
+            volumeMounts:
+            - name: admin-password
+              readOnly: true
+              mountPath: /etc/statefulstack/admin-password
+              subPath: password
+            - name: ca
+              readOnly: true
+              mountPath: /etc/statefulstack/ca
+            - name: monitoring-user
+              readOnly: true
+              mountPath: /etc/statefulstack/monitoring
+            - name: pooler-user
+              readOnly: true
+              mountPath: /etc/statefulstack/pooler
+            - name: desired-state
+              readOnly: true
+              mountPath: /etc/statefulstack/desired-state
+            - name: login-orders
+              readOnly: true
+              mountPath: /etc/statefulstack/logins/orders
+            terminationMessagePolicy: FallbackToLogsOnError
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+          volumes:
+          - name: admin-password
+            secret:
+              items:
+              - key: password
+                path: password
+              secretName: shop
+          - name: ca
+            secret:
+              items:
+              - key: ca.crt
+                path: ca.crt
+              secretName: shop-tls
+          - name: monitoring-user
+            secret:
+              secretName: shop-monitoring
+          - name: pooler-user
+            secret:
+              items:
+              - key: password
+                path: password
+              secretName: shop-pooler
+          - name: desired-state
+            configMap:
+              name: shop-reconcile
+          - name: login-orders
+            secret:
+              secretName: shop-login-orders
+          securityContext:
+            fsGroup: 1000
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 1000
+            runAsNonRoot: true
+            runAsUser: 1000
+            seccompProfile:
+              type: RuntimeDefault
+  schedule: 40 * * * *
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: shop-patroni
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - ipBlock:
+        cidr: 2001:db8::/32
+    - ipBlock:
+        cidr: 203.0.113.0/24
+  - ports:
+    - protocol: TCP
+      port: 8008
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  - ports:
+    - protocol: TCP
+      port: 8008
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql-reconcile
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql-resync
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql-metrics
+  - ports:
+    - protocol: TCP
+      port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql-tls-probe
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+      statefulstack.dev/patroni: shop-patroni
+  policyTypes:
+  - Ingress
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop-pooler
+  namespace: production
+  labels:
+    app.kubernetes.io/component: pooler
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: pooler
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop-pooler
+  namespace: production
+  labels:
+    app.kubernetes.io/component: pooler
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 6432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
+  - ports:
+    - protocol: TCP
+      port: 9127
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: pooler
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql
+  policyTypes:
+  - Ingress
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/scrape: "true"
+    statefulstack.dev/stack: shop
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql-metrics
+  ports:
+  - name: metrics
+    protocol: TCP
+    port: 9187
+    targetPort: 9187
+    appProtocol: http
+  clusterIP: None
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql-metrics
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/name: postgresql-metrics
+    spec:
+      serviceAccountName: shop
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: metrics
+        image: quay.io/prometheuscommunity/postgres-exporter:v0.19.1
+        ports:
+        - name: metrics
+          protocol: TCP
+          containerPort: 9187
+        env:
+        - name: DATA_SOURCE_URI
+          value: shop.production.svc.cluster.local:5432/postgres?connect_timeout=3&sslmode=verify-full&sslrootcert=/etc/statefulstack/ca/ca.crt
+        - name: DATA_SOURCE_USER
+          value: monitoring
+        - name: DATA_SOURCE_PASS_FILE
+          value: /etc/statefulstack/monitoring/password
+        resources:
+          limits:
+            memory: 128Mi
+          requests:
+            cpu: 20m
+            memory: 128Mi
+        volumeMounts:
+        - name: ca
+          readOnly: true
+          mountPath: /etc/statefulstack/ca
+        - name: monitoring-user
+          readOnly: true
+          mountPath: /etc/statefulstack/monitoring
+        readinessProbe:
+          failureThreshold: 3
+          periodSeconds: 10
+          tcpSocket:
+            port: metrics
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: ca
+        secret:
+          items:
+          - key: ca.crt
+            path: ca.crt
+          secretName: shop-tls
+      - name: monitoring-user
+        secret:
+          secretName: shop-monitoring
+      securityContext:
+        fsGroup: 65534
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65534
+        runAsNonRoot: true
+        runAsUser: 65534
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop-metrics
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 9187
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql-metrics
+  policyTypes:
+  - Ingress
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-tls-probe
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/scrape: "true"
+    statefulstack.dev/stack: shop
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  selector:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/name: postgresql-tls-probe
+  ports:
+  - name: tls-probe
+    protocol: TCP
+    port: 9115
+    targetPort: 9115
+    appProtocol: http
+  clusterIP: None
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop-tls-probe
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql-tls-probe
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: shop
+        app.kubernetes.io/name: postgresql-tls-probe
+    spec:
+      serviceAccountName: shop
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: tls-probe
+        image: quay.io/prometheus/blackbox-exporter:v0.28.0
+        args:
+        - --config.file=/etc/tls-probe/modules.yaml
+        ports:
+        - name: tls-probe
+          protocol: TCP
+          containerPort: 9115
+        resources:
+          limits:
+            memory: 128Mi
+          requests:
+            cpu: 20m
+            memory: 128Mi
+        volumeMounts:
+        - name: modules
+          readOnly: true
+          mountPath: /etc/tls-probe
+        readinessProbe:
+          failureThreshold: 3
+          periodSeconds: 10
+          tcpSocket:
+            port: tls-probe
+          timeoutSeconds: 5
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: modules
+        configMap:
+          name: shop-tls-probe-0184fdf688
+      securityContext:
+        fsGroup: 65534
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 65534
+        runAsNonRoot: true
+        runAsUser: 65534
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop-tls-probe
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 9115
+    from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: shop
+      app.kubernetes.io/name: postgresql-tls-probe
+  policyTypes:
+  - Ingress
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  selector:
+    matchLabels:
+      statefulstack.dev/scrape: "true"
+      statefulstack.dev/stack: shop
+  endpoints:
+  - port: patroni
+    scheme: https
+    tlsConfig:
+      ca:
+        secret:
+          name: shop-members
+          key: ca.crt
+      serverName: shop-read.production.svc.cluster.local
+  - port: pooler-metrics
+  - port: metrics
+  - port: tls-probe
+    params:
+      module:
+      - certificate
+      target:
+      - shop.production.svc.cluster.local:5432
+    path: /probe
+  jobLabel: statefulstack.dev/stack
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: shop
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/secure: "true"
+spec:
+  groups:
+  - name: production/shop
+    rules:
+    - labels:
+        namespace: production
+        severity: critical
+        stack: shop
+      annotations:
+        description: "The service is unavailable to its clients. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: No pod of {{ $labels.statefulset }}{{ $labels.deployment }} is ready."
+      alert: PostgreSQLDown
+      expr: |-
+        (kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"shop"} or kube_deployment_status_replicas_ready{namespace="production",deployment=~"shop-pooler"}) == 0
+        and (kube_statefulset_replicas{namespace="production",statefulset=~"shop"} or kube_deployment_spec_replicas{namespace="production",deployment=~"shop-pooler"}) > 0
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "One more failure can stop writes or lose data. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: Some pods of {{ $labels.statefulset }}{{ $labels.deployment }} are not ready."
+      alert: PostgreSQLMembersMissing
+      expr: |-
+        (((kube_statefulset_status_replicas_ready{namespace="production",statefulset=~"shop"} or kube_deployment_status_replicas_ready{namespace="production",deployment=~"shop-pooler"}) > 0)
+        < (kube_statefulset_replicas{namespace="production",statefulset=~"shop"} or kube_deployment_spec_replicas{namespace="production",deployment=~"shop-pooler"}))
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"shop-[0-9]+|shop-pooler-[^-]+-[^-]{5}"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "Other alerts cannot fire. Check the Prometheus targets, and that .scrapedFrom(...) names the Prometheus namespace. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: Prometheus cannot scrape a pod or kube-state-metrics."
+      alert: PostgreSQLMetricsMissing
+      expr: |-
+        probe_success{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} == 0
+        or absent(up{namespace="production",service="shop-headless"})
+        or absent(up{namespace="production",service="shop-pooler-metrics"})
+        or absent(up{namespace="production",service="shop-metrics"})
+        or absent(up{namespace="production",service="shop-tls-probe"})
+        or up{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} == 0
+        or absent((kube_statefulset_replicas{namespace="production",statefulset=~"shop"} or kube_deployment_spec_replicas{namespace="production",deployment=~"shop-pooler"}))
+      for: 15m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "Writes fail when the disk is full. Delete data, or increase .storage(...): statefulstack plan prints the steps. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: The PVC {{ $labels.persistentvolumeclaim }} has less than 10% free space, or will be full within a day."
+      alert: PostgreSQLDiskFullSoon
+      expr: |-
+        kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-shop-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-shop-[0-9]+"} < 0.1
+        or kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-shop-[0-9]+"}
+        / kubelet_volume_stats_capacity_bytes{namespace="production",persistentvolumeclaim=~"data-shop-[0-9]+"} < 0.4
+        and predict_linear(kubelet_volume_stats_available_bytes{namespace="production",persistentvolumeclaim=~"data-shop-[0-9]+"}[6h], 86400) < 0
+      for: 30m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "Node drains and node upgrades are blocked until all pods are ready. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: The PodDisruptionBudget {{ $labels.poddisruptionbudget }} blocks all evictions."
+      alert: PostgreSQLDrainsBlocked
+      expr: |-
+        (kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="production",poddisruptionbudget=~"shop|shop-pooler"} == 0
+        and kube_poddisruptionbudget_status_expected_pods{namespace="production",poddisruptionbudget=~"shop|shop-pooler"} > 0)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"shop-[0-9]+|shop-pooler-[^-]+-[^-]{5}"} < 15 * 60)
+      for: 60m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "Clients will reject it. Renew the certificate in its Secret, for example with statefulstack secrets --renew. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: A server's TLS certificate expires in less than 30 days."
+      alert: PostgreSQLCertificateEndsSoon
+      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}[15m])) - time() < 30 * 86400
+      for: 15m
+    - labels:
+        namespace: production
+        severity: critical
+        stack: shop
+      annotations:
+        description: "Clients cannot write. To fail over, Patroni needs its DCS (the Kubernetes API or etcd) and a standby with little replication lag. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: No member is the primary."
+      alert: PostgreSQLNoPrimary
+      expr: |-
+        sum(patroni_primary{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}) == 0
+        unless on () (up{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe",service=~".*-headless"} == 0 and on (namespace, pod) kube_pod_status_ready{condition="true"} == 1)
+      for: 2m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "It serves stale data, and a failover to it is slow or loses commits. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: {{ $labels.pod }} does not stream from the primary, or is more than 64 MB behind."
+      alert: PostgreSQLReplicaBehind
+      expr: |-
+        (patroni_replica{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} > patroni_postgres_streaming{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}
+        or scalar(max(patroni_xlog_location{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"})) - (patroni_xlog_replayed_location{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} > 0) > 64 * 2^20)
+        unless on () (time() - kube_pod_created{namespace="production",pod=~"shop-[0-9]+|shop-pooler-[^-]+-[^-]{5}"} < 15 * 60)
+      for: 10m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "At the limit, new connections are rejected. Shrink the applications' connection pools. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: More than 80% of max_connections are in use."
+      alert: PostgreSQLConnectionsNearlyUsed
+      expr: sum by (pod) (pg_stat_database_numbackends{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}) > 0.8
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "Clients may be unable to connect too. Check that the stack's Job has created the user monitoring. If its password was rotated, run the CronJob, and delete this pod. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: The exporter {{ $labels.pod }} cannot log in."
+      alert: PostgreSQLLoginFails
+      expr: pg_up{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} == 0
+      for: 10m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
+        description: "Their queries are slow or time out. Look for long transactions, or raise default_pool_size with .poolerConfig(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: Clients of {{ $labels.database }} wait for a connection in the pooler."
+      alert: PostgreSQLPoolExhausted
+      expr: pgbouncer_pools_client_maxwait_seconds{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} > 1
+      for: 5m

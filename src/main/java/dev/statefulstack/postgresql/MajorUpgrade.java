@@ -1,0 +1,246 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.Spot;
+import dev.statefulstack.change.StatefulSetPair;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.manifest.BackupJobs;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+
+/**
+ * The steps from one major version to a later one: {@code pg_upgrade --link} on the first member, and new copies for the others. They run
+ * before the manifests are applied, so no other change can prolong the downtime. Source: patroni/patroni docs/existing_data.rst.
+ */
+final class MajorUpgrade {
+    private static final Rule UPGRADE = Rule.error(
+            "postgres-major-upgrade",
+            "the new version does not start on the old data, and only statefulstack apply runs pg_upgrade",
+            "PostgreSQL: pg_upgrade");
+
+    /** What {@code doctor} says about a member whose image does not fit its data. */
+    static final String WRONG_IMAGE =
+            "if statefulstack apply began an upgrade, run that command again. Otherwise the data is unchanged."
+                    + " Roll back to the old tag with kubectl, Argo CD or Flux, and then run statefulstack apply with the new one";
+
+    private static final int FREE_MEGABYTES = 500;
+
+    /** TimescaleDB's update must be the first statement of its session. */
+    private static final String UPDATE_EXTENSIONS =
+            "set -eo pipefail; psql -XAt0c 'SELECT datname FROM pg_database WHERE datallowconn'"
+                    + " | while IFS= read -rd '' PGDATABASE; do export PGDATABASE; psql -XAtc 'SELECT pg_catalog.quote_ident(name::text)"
+                    + " FROM pg_catalog.pg_available_extensions WHERE installed_version OPERATOR(pg_catalog.<>) default_version'"
+                    + " | while read -r name; do psql -Xc \"ALTER EXTENSION $name UPDATE\"; done; done; echo updated";
+
+    /**
+     * Ends the clients' sessions, and waits until the replicas have their commits. The keyword all does not match replication. Patroni
+     * rewrites the file when the member starts, and the timer opens it if the procedure is abandoned before that.
+     */
+    private static final String REJECT_CLIENTS =
+            "set -e; cd \"$PGDATA\"; sed -i \"1i host all all all reject #$$#\" pg_hba.conf;"
+                    + " setsid -f sh -c \"sleep 180; sed -i '/#$$#/d' pg_hba.conf; pg_ctl reload\" </dev/null >/dev/null 2>&1;"
+                    + " pg_ctl reload; sleep 1; psql -XAtc \"SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
+                    + " WHERE client_addr IS NOT NULL AND backend_type = 'client backend'\"; sleep 1;"
+                    + " end=$(psql -XAtc 'SELECT pg_current_wal_lsn()'); for i in $(seq 60); do"
+                    + " psql -XAtc \"SELECT count(*) FROM pg_stat_replication WHERE usename = 'standby' AND flush_lsn < '$end'\" | grep -x 0 && exit; sleep 1; done;"
+                    + " echo 'a replica lacks the last commits'; false";
+
+    private final StatefulSetPair pair;
+    private final Workload set;
+    private final Server now;
+    private final UpgradeJobs jobs;
+    private final int major;
+    private final String name;
+
+    /** The stack's objects in the new manifests. */
+    private final List<Document> manifests;
+
+    /** The highest ordinal first. */
+    private final List<String> replicas;
+
+    MajorUpgrade(StatefulSetPair pair, Server old, Server now, Versions versions) {
+        this.pair = pair;
+        this.now = now;
+        set = pair.after();
+        jobs = new UpgradeJobs(old, now);
+        major = Objects.requireNonNull(Patroni.SPEC.version(set)).major();
+        name = set.document().stackId();
+        manifests = versions.after().in(set.namespace()).stream()
+                .filter(document -> document.stackId().equals(name))
+                .toList();
+        replicas =
+                set.pods().stream().filter(pod -> !pod.equals(set.firstPod())).toList();
+    }
+
+    void addTo(Verdicts verdicts, String what) {
+        Spot spot = pair.pair().spot("spec", "template");
+        String obstacle = obstacle();
+        if (obstacle.isEmpty()) {
+            verdicts.add(
+                    Effect.AT_RISK,
+                    UPGRADE,
+                    spot,
+                    what + ": pg_upgrade links the files, and needs about " + FREE_MEGABYTES + " MB free on "
+                            + jobs.claim(set.firstPod()),
+                    steps());
+        } else {
+            verdicts.add(Effect.AT_RISK, SystemSpec.VERSION_REFUSED, spot, what, obstacle);
+        }
+    }
+
+    /** Returns the fix for a change that cannot be upgraded; empty if it can. */
+    private String obstacle() {
+        List<String> others = pair.changesBesidesImages();
+        if (pair.before().replicas() == 0) {
+            return "start the stack with the old image first: the upgrade needs a running primary";
+        } else if (!others.isEmpty()) {
+            return "change only the image in a major upgrade. First apply the other changes with the old image: "
+                    + others.get(0) + " differs";
+        } else if (set.claimTemplates().size() != 1 || set.losesVolumesWhenScaled() || set.isOnDelete()) {
+            return "the upgrade needs one PVC for each member, whenScaled: Retain, and RollingUpdate. First apply those with the old image";
+        }
+        return Patroni.file(set, manifests) == null
+                ? "pass all manifests of the stack: the upgrade needs its ConfigMaps"
+                : "";
+    }
+
+    private Remedy steps() {
+        Remedy remedy = Remedy.steps()
+                .first(
+                        "Rehearse the upgrade of " + name + " on a copy of its schema.",
+                        List.of(hasFreeSpace(), jobs.rehearsal()))
+                .before(Remedy.BACK_UP + " dump the databases of " + name + ", which has no .backup.", List.of())
+                .withDowntime("about a minute plus the time of pg_upgrade, which the rehearsal prints"
+                        + (isSynchronous() ? "; writes also wait until a replica has copied the data" : ""));
+        remedy.justBefore("Switch over to " + set.firstPod() + ", and stop " + name + ". The downtime begins.", stop());
+        remedy.justBefore(
+                "Run pg_upgrade for " + name + ". The old manifests still roll back.",
+                List.of(jobs.onVolume("upgrade")));
+        remedy.justBefore("Start PostgreSQL " + major + " on the data of " + name + " for the first time.", cutOver());
+        remedy.justBefore(
+                "Start " + name + (replicas.isEmpty() ? "" : " without " + replicas.get(0)) + ". The downtime ends.",
+                start());
+        remedy.justBefore("Refresh the statistics of " + name + ".", refresh());
+        remedy.justBefore("Take the first backup of " + name + " with PostgreSQL " + major + ".", backUp());
+        for (String last : replicas.stream().limit(1).toList()) {
+            remedy.justBefore("Delete the last old volume of " + name + ", now that the new backup has its data.", List.of(deleteVolume(last)));
+        }
+        // These can fail for good, which must not hold back the backup or the last member.
+        return remedy.after(
+                "Check the collations of " + name + ", and update its extensions.",
+                List.of(exec("bash", Patroni.FOLDER + "collations.sh"), atPrimary("bash", "-c", UPDATE_EXTENSIONS)));
+    }
+
+    private boolean isSynchronous() {
+        return Nodes.text(Patroni.file(set, manifests), "shared", "synchronous_mode_strict")
+                .equals("true");
+    }
+
+    private Action hasFreeSpace() {
+        return exec(
+                "sh",
+                "-c",
+                "df -Pm \"$PGDATA\" | awk 'END { print $4 \" MB are free, and " + FREE_MEGABYTES
+                        + " are needed\"; exit $4 < " + FREE_MEGABYTES + " }'");
+    }
+
+    /** The replicas stop first, with all commits. Otherwise one could take over from the stopping primary, and get commits that the upgrade would lose. */
+    private List<Action> stop() {
+        List<Action> actions = new ArrayList<>();
+        if (!replicas.isEmpty()) {
+            actions.add(PatroniChange.keepPrimaryAmong(now, List.of(set.firstPod())));
+            // A former primary needs a moment to stream again. After an interruption, the replicas may have stopped
+            // already.
+            String streaming =
+                    "for i in $(seq 60); do grep -q 'reject #' \"$PGDATA/pg_hba.conf\" || psql -XAtc \"SELECT count(*)"
+                            + " FROM pg_stat_replication WHERE usename = 'standby'\" | grep -qx " + replicas.size()
+                            + " && break; sleep 1; done; ";
+            actions.add(
+                    exec("sh", "-c", streaming + REJECT_CLIENTS).disrupting().needingPrevious());
+            actions.add(Actions.scale(set, 1).disrupting().needingPrevious());
+            actions.add(Actions.gone(set, replicas));
+        }
+        actions.add(Actions.scale(set, 0).disrupting().beginningDowntime());
+        actions.add(Actions.gone(set, List.of(set.firstPod())));
+        return actions;
+    }
+
+    /** Patroni's state has the old system identifier and timelines. */
+    private List<Action> cutOver() {
+        List<Action> actions = new ArrayList<>(List.of(jobs.onVolume("start").endingRollback()));
+        if (now.variable(Patroni.ETCD) == null) {
+            actions.add(Actions.call(set.document(), "delete", "configmap", "-l", PatroniChange.selector(now)));
+        }
+        replicas.stream().skip(1).forEach(pod -> actions.add(deleteVolume(pod)));
+        return actions;
+    }
+
+    private List<Action> start() {
+        StringJoiner patch = new StringJoiner(",", "[", "]");
+        for (String list : List.of("initContainers", "containers")) {
+            List<MapNode> containers = Nodes.maps(set.template(), "spec", list);
+            List<MapNode> former = Nodes.maps(pair.before().template(), "spec", list);
+            for (int i = 0; i < former.size(); i++) {
+                String image = Nodes.text(Nodes.named(containers, Nodes.text(former.get(i), "name")), "image");
+                if (!image.isEmpty() && !image.equals(Nodes.text(former.get(i), "image"))) {
+                    patch.add("{\"op\":\"replace\",\"path\":\"/spec/template/spec/" + list + "/" + i
+                            + "/image\",\"value\":" + Json.write(image).strip() + "}");
+                }
+            }
+        }
+        return List.of(
+                Actions.call(set.document(), "patch", "statefulset", set.name(), "--type=json", "-p", patch.toString()),
+                Actions.scale(set, Math.max(1, replicas.size())),
+                Actions.rolled(set.document()));
+    }
+
+    /** From 18 on, pg_upgrade keeps most of the planner's statistics, which a quick first pass would make worse. */
+    private List<Action> refresh() {
+        return List.of(atPrimary("vacuumdb", "--all", major < 18 ? "--analyze-in-stages" : "--analyze-only"));
+    }
+
+    /** The backup's scripts record the version, so they are applied first. */
+    private List<Action> backUp() {
+        for (Workload cronJob : Workload.in(manifests)) {
+            if (cronJob.document().kind().equals("CronJob")
+                    && BackupJobs.purpose(cronJob).equals(BackupPaths.BACKUP)) {
+                List<Document> needed = manifests.stream()
+                        .filter(document -> document.kind().equals("ConfigMap")
+                                || document.key().equals(cronJob.document().key()))
+                        .toList();
+                List<Action> actions = new ArrayList<>(List.of(Actions.apply("", "", needed)));
+                actions.addAll(Actions.runOnce(cronJob.document(), "-upgraded"));
+                return actions;
+            }
+        }
+        return List.of(Actions.manual(""));
+    }
+
+    private Action deleteVolume(String pod) {
+        return Actions.call(set.document(), "delete", "pvc", jobs.claim(pod)).deletingData();
+    }
+
+    private Action atPrimary(String... program) {
+        return exec(Actions.concat(List.of("sh", Patroni.FOLDER + "primary.sh"), List.of(program))
+                .toArray(String[]::new));
+    }
+
+    private Action exec(String... program) {
+        return Actions.exec(set, set.firstPod(), now.text("name"), program);
+    }
+}

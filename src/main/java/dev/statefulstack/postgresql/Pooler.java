@@ -1,0 +1,164 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.custom.CustomStack;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Group;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.plan.Template;
+import dev.statefulstack.plan.TlsMode;
+import dev.statefulstack.stack.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * PgBouncer, as a Deployment in front of the primary's Service. It looks up each user's SCRAM verifier in PostgreSQL, so it has no list of
+ * logins. Source: pgbouncer/pgbouncer doc/config.md.
+ */
+record Pooler(Settings settings) {
+    static final String COMPONENT = "pooler";
+    static final int PORT = 6432;
+    static final String POOL_SIZE = "default_pool_size";
+
+    /** The Job disables no role with a colon, so a removed pooler works until its clients have left. The function that it calls is in a schema of the same name. */
+    static final String USER = "pooler:auth";
+
+    private static final String PASSWORD_FOLDER = SecurePaths.ROOT + COMPONENT;
+    static final String PASSWORD = PASSWORD_FOLDER + "/" + SecurePaths.PASSWORD;
+
+    private static final int METRICS_PORT = 9127;
+    private static final String FOLDER = "/etc/pooler/";
+
+    static boolean isIn(Settings settings) {
+        return settings.options().find(PostgreSqlStack.POOLER) != null;
+    }
+
+    /** Returns the name of its Deployment, Service and Secret. */
+    static String name(String stack) {
+        return stack + "-" + COMPONENT;
+    }
+
+    static Storage.Files passwordFile(Settings settings) {
+        Env.SecretKey key = settings.options().get(PostgreSqlStack.POOLER_PASSWORD);
+        return new Storage.Files(
+                "pooler-user", PASSWORD_FOLDER, Storage.Files.Source.WATCHED_SECRET, key.secret(), key.key());
+    }
+
+    int replicas() {
+        return settings.options().get(PostgreSqlStack.POOLER);
+    }
+
+    CustomStack pods(CustomStack component) {
+        String script = Template.load("postgresql/pooler.py")
+                .fill(
+                        "run",
+                        PostgreSqlConfig.RUN,
+                        "password-file",
+                        PASSWORD,
+                        "tls",
+                        PostgreSqlConfig.TLS_FOLDER,
+                        "port",
+                        Integer.toString(PORT),
+                        "metrics-port",
+                        Integer.toString(METRICS_PORT));
+        CustomStack pod = component
+                .replicas(replicas())
+                .cpu("100m")
+                .memory("256Mi")
+                .user(settings.user(1000))
+                .readOnlyRoot()
+                .port("pgbouncer", PORT)
+                .port("pooler-metrics", METRICS_PORT, Port.Role.METRICS)
+                .file(FOLDER + "pooler.py", script)
+                .file(FOLDER + "pgbouncer.ini", configuration())
+                .command("python3", FOLDER + "pooler.py")
+                .env("POD_IP", Env.Self.ADDRESS)
+                .env("PGHOST", primary())
+                .env("PGUSER", USER)
+                // PgBouncer stops listening at once, before the Service has dropped the pod.
+                .beforeStop("sleep", "5")
+                .grace(60);
+        if (verifiesServer()) {
+            pod = pod.env("PGSSLMODE", "verify-full").env("PGSSLROOTCERT", PostgreSqlConfig.CLIENTS_CA);
+        }
+        String tls = settings.security().tlsSecret();
+        return tls == null ? pod : pod.secretFolder(PostgreSqlConfig.TLS_FOLDER, tls);
+    }
+
+    Plan complete(Plan pods) {
+        Group group = pods.groups().get(0);
+        Storage more = new Storage(
+                List.of(),
+                List.of(Storage.Scratch.ofMemory("run", PostgreSqlConfig.RUN, "1Mi")),
+                List.of(passwordFile(settings)));
+        Plan plan = pods.withGroups(List.of(group.withStorage(group.storage().with(more))))
+                .stateless();
+        return settings.monitoring() == null
+                ? plan
+                : plan.withService(new ServicePlan(
+                        name(settings.name()) + "-metrics",
+                        ServicePlan.Kind.BACKENDS,
+                        group.identity().role(),
+                        Port.withRole(group.ports(), Port.Role.METRICS)));
+    }
+
+    private String primary() {
+        return settings.dns().service(settings.name());
+    }
+
+    /** Not in the first phase of {@code secure}, in which the pooler restarts before the primary has its certificate. */
+    private boolean verifiesServer() {
+        return PostgreSqlSecurityMode.of(settings.security()).membersUseTls();
+    }
+
+    /** Returns the settings that {@code poolerConfig} can change. */
+    Map<String, String> tuning() {
+        Map<String, String> all = new TreeMap<>();
+        all.put("pool_mode", "transaction");
+        all.put(POOL_SIZE, "10");
+        all.put("max_client_conn", "2000");
+        // After a failover, the defaults would reject clients for 15 s, and wait minutes for a dead node.
+        all.put("server_login_retry", "1");
+        all.put("server_connect_timeout", "5");
+        all.put("tcp_keepidle", "10");
+        all.put("tcp_keepintvl", "5");
+        all.put("tcp_user_timeout", "30000");
+        // Older JDBC drivers send it.
+        all.put("ignore_startup_parameters", "extra_float_digits");
+        all.put("log_connections", "0");
+        all.put("log_disconnections", "0");
+        settings.options().values(PostgreSqlStack.POOLER_CONFIG).forEach(line -> all.put(line.key(), line.value()));
+        return all;
+    }
+
+    private String configuration() {
+        Map<String, String> all = tuning();
+        all.put("listen_addr", "*");
+        all.put("listen_port", Integer.toString(PORT));
+        all.put("unix_socket_dir", PostgreSqlConfig.RUN);
+        // As in pg_hba.conf, md5 accepts SCRAM too.
+        all.put("auth_type", settings.release() == null ? "scram-sha-256" : "md5");
+        all.put("auth_file", PostgreSqlConfig.RUN + "/users");
+        all.put("auth_user", USER);
+        all.put("auth_dbname", "postgres");
+        all.put("auth_query", "SELECT * FROM \"" + USER + "\".lookup($1)");
+        TlsMode tls = PostgreSqlSecurityMode.of(settings.security()).clientTls();
+        if (tls.acceptsTls()) {
+            all.put("client_tls_sslmode", tls.acceptsPlaintext() ? "prefer" : "require");
+            all.put("client_tls_cert_file", PostgreSqlConfig.TLS_FOLDER + "/tls.crt");
+            all.put("client_tls_key_file", PostgreSqlConfig.TLS_FOLDER + "/tls.key");
+        }
+        all.put("server_tls_sslmode", verifiesServer() ? "verify-full" : "prefer");
+        if (verifiesServer()) {
+            all.put("server_tls_ca_file", PostgreSqlConfig.CLIENTS_CA);
+        }
+        StringBuilder text = new StringBuilder(
+                "[databases]\n* = host=" + primary() + " port=" + Patroni.SQL_PORT + "\n\n[pgbouncer]\n");
+        all.forEach((key, value) -> text.append(key + " = " + value + "\n"));
+        return text.toString();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Template;
+import dev.statefulstack.tree.ListNode;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.ScalarNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The Jobs that run {@code templates/postgresql/upgrade.py}. They are made from the members' pod template, so they have its user, nodes,
+ * files and pull Secrets, and no stack needs them among its manifests.
+ */
+record UpgradeJobs(Server old, Server now) {
+    private static final String WORK = "/upgrade";
+
+    /** The pod of a Job that nobody has deleted would keep its PVC from being deleted. */
+    private static final int KEPT_SECONDS = 24 * 3600;
+
+    /** It has an empty volume, and runs beside the members. */
+    Action rehearsal() {
+        return run("check", "emptyDir", Json.object());
+    }
+
+    /** Runs a command on the first member's volume. */
+    Action onVolume(String command) {
+        return run(
+                command,
+                "persistentVolumeClaim",
+                Json.object("claimName", claim(now.set().firstPod())));
+    }
+
+    String claim(String pod) {
+        return volume() + "-" + pod;
+    }
+
+    private String volume() {
+        return Nodes.text(now.set().claimTemplates().get(0), "metadata", "name");
+    }
+
+    private Action run(String command, String volumeKind, Object volumeSource) {
+        Workload set = now.set();
+        List<Node> volumes = new ArrayList<>(set.volumes());
+        volumes.add(tree("name", volume(), volumeKind, volumeSource));
+        volumes.add(tree("name", "upgrade", "emptyDir", Json.object()));
+        MapNode pod = map(set.template(), "spec")
+                .withEntry("restartPolicy", ScalarNode.string("Never"))
+                .withEntry("automountServiceAccountToken", ScalarNode.bool(false))
+                .with("topologySpreadConstraints", null)
+                .withEntry("initContainers", new ListNode(List.of(container("copy", old))))
+                .with("containers", new ListNode(List.of(container(command, now))))
+                .withEntry("volumes", new ListNode(volumes));
+        if (pod.get("affinity") instanceof MapNode affinity) {
+            pod = pod.with("affinity", affinity.with("podAntiAffinity", null));
+        }
+        // The NetworkPolicies admit the pod, but without the scope it is no member for Patroni or the Services.
+        MapNode metadata = map(set.template(), "metadata");
+        MapNode template = set.template()
+                .with(
+                        "metadata",
+                        metadata.with(
+                                "labels",
+                                map(metadata, "labels")
+                                        .with(Patroni.SCOPE_LABEL, null)
+                                        .with(Labels.MANAGED_BY, null)))
+                .with("spec", pod);
+        MapNode job = tree(
+                        "apiVersion",
+                        "batch/v1",
+                        "kind",
+                        "Job",
+                        "metadata",
+                        Json.object("name", set.name() + "-pg-" + command, "namespace", set.namespace()))
+                .withEntry(
+                        "spec",
+                        tree("backoffLimit", 0, "ttlSecondsAfterFinished", KEPT_SECONDS)
+                                .withEntry("template", template));
+        return Actions.of(set, new Operation.RunJob(new Document(job, "", set.namespace())));
+    }
+
+    private MapNode container(String command, Server version) {
+        Workload set = now.set();
+        List<String> hosts = new ArrayList<>();
+        set.pods().forEach(pod -> hosts.add(0, pod + "." + set.serviceName()));
+        String script = Template.load("postgresql/upgrade.py").fill("work", WORK, "scripts", Patroni.FOLDER);
+        MapNode member = now.container();
+        List<Node> mounts = new ArrayList<>(Nodes.items(member, "volumeMounts"));
+        mounts.add(tree("name", "upgrade", "mountPath", WORK));
+        // With the member's requests, the rehearsal might find no node.
+        MapNode resources = tree("requests", Json.object("cpu", "50m", "memory", "128Mi"))
+                .withEntry("limits", Nodes.find(member, "resources", "limits"));
+        return tree(
+                        "name",
+                        command,
+                        "image",
+                        version.text("image"),
+                        "command",
+                        List.of("python3", "-u", "-c", script, command, String.join(",", hosts)))
+                .withEntry("env", member.get("env"))
+                .withEntry("resources", resources)
+                .withEntry("securityContext", member.get("securityContext"))
+                .withEntry("terminationMessagePolicy", member.get("terminationMessagePolicy"))
+                .withEntry("volumeMounts", new ListNode(mounts));
+    }
+
+    private static MapNode map(MapNode parent, String key) {
+        return parent.get(key) instanceof MapNode found ? found : new MapNode(List.of());
+    }
+
+    private static MapNode tree(Object... keysAndValues) {
+        return Objects.requireNonNull(Patroni.json(Json.write(Json.object(keysAndValues))));
+    }
+}

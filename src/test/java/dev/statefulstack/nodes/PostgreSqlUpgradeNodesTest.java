@@ -1,0 +1,174 @@
+package dev.statefulstack.nodes;
+
+import static dev.statefulstack.nodes.BackupRun.STORE;
+import static dev.statefulstack.nodes.PostgreSqlMembers.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.stack.Manifests;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code apply} takes PostgreSQL 17 to 18 while a login writes. */
+@Tag("release")
+class PostgreSqlUpgradeNodesTest {
+    private static final PostgreSqlStack NEWER = SHOP.cpu("100m")
+            .memory("1Gi")
+            .secure()
+            .login("orders")
+            .clientsFrom("production")
+            .extension("orders", "vector")
+            .extension("orders", "pg_stat_statements")
+            .backup(STORE);
+
+    /** Of every table but the one that the client writes to, whose rows the scenario checks. */
+    private static final String CHECKSUMS = "SELECT tablename, tableowner, query_to_xml(format("
+            + "'SELECT count(*), sum(hashtextextended(t::text, 0)) FROM %I t', tablename), false, true, '')"
+            + " FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'numbers' ORDER BY 1";
+
+    private static PostgreSqlStack older(PostgreSqlStack stack) {
+        return stack.image(RealNodes.get().images("postgresql-older").get(0));
+    }
+
+    /** @param scale pgbench's, with 15 MB each */
+    private static PostgreSqlMembers start(Scenario scenario, String yaml, ClientView view, int scale)
+            throws IOException {
+        scenario.start(yaml);
+        PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");
+        members.in("shop-0", "sh /etc/patroni/primary.sh pgbench -iq -s " + scale + " orders");
+        PostgreSqlLoginClient client = new PostgreSqlLoginClient(scenario, members, view);
+        client.as(
+                "orders",
+                "orders",
+                "CREATE TABLE items AS SELECT i, ARRAY[i, 1]::vector(2) v FROM generate_series(1, 500) i;"
+                        + " CREATE INDEX ON items USING hnsw (v vector_l2_ops)");
+        client.keepWriting();
+        scenario.say(members.atPrimary("orders", "SELECT pg_size_pretty(pg_database_size('orders'))"));
+        return members;
+    }
+
+    private static void hasData(PostgreSqlMembers members, String major, String checksums, String... pods) {
+        assertThat(checksums).contains("pgbench_accounts", "items");
+        for (String pod : pods) {
+            assertThat(members.in(pod, "psql -XAtc 'SHOW server_version'")).startsWith(major);
+            assertThat(members.in(pod, "psql -XAt orders -c " + KubectlText.word(CHECKSUMS)))
+                    .isEqualTo(checksums);
+        }
+    }
+
+    private static void isUpgraded(PostgreSqlMembers members, String checksums, String... pods) {
+        hasData(members, "18", checksums, pods);
+        assertThat(members.atPrimary(
+                        "orders", "SET enable_seqscan = off; SELECT i FROM items ORDER BY v <-> '[7,1]' LIMIT 1"))
+                .isEqualTo("7");
+        assertThat(members.atPrimary(
+                        "orders",
+                        "SELECT name FROM pg_available_extensions WHERE installed_version <> default_version"
+                                + " UNION SELECT relname FROM pg_stat_user_tables WHERE last_analyze IS NULL"))
+                .isEmpty();
+        assertThat(members.in("shop-0", "ls /home/postgres/pgdata")).doesNotContain("data.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 68})
+    void downtime(int scale) throws IOException {
+        try (BackupRun run = new BackupRun("postgresql", "postgresql-older")) {
+            PostgreSqlMembers members = start(run.scenario, older(NEWER).yaml(), NEWER.clientView(), scale);
+            String checksums = members.atPrimary("orders", CHECKSUMS);
+            members.handOverTo("shop-1");
+            run.scenario.update("the upgrade", NEWER.yaml());
+            isUpgraded(members, checksums, "shop-0", "shop-1", "shop-2");
+        }
+    }
+
+    @Test
+    void itChecksRollsBackAndSurvivesKills() throws IOException {
+        PostgreSqlStack newer = NEWER.synchronousReplication();
+        try (BackupRun run = new BackupRun("postgresql", "postgresql-older")) {
+            Scenario scenario = run.scenario;
+            String older = older(newer).yaml();
+            PostgreSqlMembers members = start(scenario, older, newer.clientView(), 1);
+            String checksums = members.atPrimary("orders", CHECKSUMS);
+            members.handOverTo("shop-1");
+            String pods = "kubectl -n production get pods shop-0 shop-1 shop-2 -o jsonpath={..metadata.uid}";
+            String running = scenario.type(pods);
+            String apply = "statefulstack apply --yes --prune " + scenario.file("manifests.yaml", newer.yaml())
+                    + " 2>&1 | tee -a apply.log";
+
+            members.atPrimary("orders", "CREATE TABLE handlers (handler regproc)");
+            assertThat(scenario.run(apply).out()).contains("job/shop-pg-check has failed", "public.handlers.handler");
+            members.atPrimary("orders", "DROP TABLE handlers");
+            assertThat(scenario.run(apply).out())
+                    .contains("pg_upgrade took", "paused before step 3", "--delete-data --end-rollback");
+            assertThat(scenario.type(pods)).isEqualTo(running);
+            String time = BackupRun.newest(run.succeeds(""));
+
+            Applies applies = new Applies(scenario);
+            scenario.stage("a rollback after pg_upgrade", () -> {
+                applies.killAt("job/shop-pg-upgrade: running");
+                scenario.type("kubectl -n production wait job/shop-pg-upgrade --for=condition=Complete --timeout=5m");
+                scenario.file("manifests.yaml", older);
+                applies.run();
+            });
+            hasData(members, "17", checksums, "shop-0");
+
+            String fallback = "kubectl -n production get pvc data-shop-2 -o jsonpath={.metadata.uid}";
+            String volume = scenario.type(fallback);
+            scenario.file("manifests.yaml", newer.yaml());
+            scenario.stage("the upgrade, killed in each step", () -> {
+                Stream.of(
+                                "pg-check: running",
+                                "wait .*before-change",
+                                "wait .*pod/shop-2",
+                                "--replicas=0",
+                                "pg-upgrade: running",
+                                "pg-start: running",
+                                "delete pvc data-shop-1",
+                                "rollout status",
+                                "vacuumdb",
+                                "wait .*upgraded")
+                        .forEach(applies::killAt);
+                assertThat(scenario.type(fallback)).isEqualTo(volume);
+                applies.killAt("delete pvc data-shop-2");
+                applies.run();
+            });
+            isUpgraded(members, checksums, "shop-0", "shop-1", "shop-2");
+            run.succeeds("--test");
+
+            PostgreSqlStack copy = older(StatefulStack.postgresql("copy"))
+                    .namespace("production")
+                    .replicas(1)
+                    .cpu("100m")
+                    .restoredFrom(STORE.of("production", "shop").at(time));
+            scenario.type("statefulstack apply --yes " + scenario.file("copy.yaml", copy.yaml()));
+            hasData(new PostgreSqlMembers(scenario, "copy"), "17", checksums, "copy-0");
+        }
+    }
+
+    /** Without backups, a person confirms the two steps that would take one. */
+    @Test
+    void oneMemberWithItsLockInEtcd() throws IOException {
+        EtcdStack etcd = StatefulStack.etcd("etcd")
+                .namespace("production")
+                .replicas(1)
+                .secure()
+                .login("shop")
+                .clientsFrom(NEWER);
+        PostgreSqlStack newer = NEWER.replicas(1).withoutBackup().leaderIn(etcd.clientView());
+        try (Scenario scenario = new Scenario("postgresql", "postgresql-older", "etcd")) {
+            PostgreSqlMembers members = start(
+                    scenario.expecting(".*"), Manifests.of(etcd, older(newer)).yaml(), newer.clientView(), 1);
+            String checksums = members.atPrimary("orders", CHECKSUMS);
+            scenario.update("the upgrade", Manifests.of(etcd, newer).yaml());
+            isUpgraded(members, checksums, "shop-0");
+        }
+    }
+}
