@@ -26,10 +26,16 @@ record ListJob(MapNode job, MapNode scripts) {
     /** Returns the ConfigMap as a dependent of the Job with this UID, so that Kubernetes deletes both. */
     MapNode configMapOf(String uid) {
         MapNode name = (MapNode) Objects.requireNonNull(job.get("metadata"));
-        MapNode owner = name.with("apiVersion", text("batch/v1"))
-                .with("kind", text("Job"))
-                .with("uid", text(uid));
-        return scripts.with("metadata", name.with("ownerReferences", new ListNode(List.of(owner))));
+        MapNode owner = map(
+                "apiVersion",
+                text("batch/v1"),
+                "kind",
+                text("Job"),
+                "name",
+                text(Nodes.text(name, "name")),
+                "uid",
+                text(uid));
+        return scripts.with("metadata", name.withEntry("ownerReferences", new ListNode(List.of(owner))));
     }
 
     /** The Job and its ConfigMap both get this name. */
