@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints the paths of the published CRDs for what Environment.externalSecrets() writes. They come from pinned Go modules.
+# Prints the paths of the published CRDs for what Environment.externalSecrets() writes, or with "gateway" that of TLSRoute.
+# They come from pinned Go modules.
 set -euo pipefail
 cd /
 
@@ -13,6 +14,11 @@ folder() {
   sed -n 's/.*"Dir": "\(.*\)".*/\1/p' <<<"$found"
 }
 
+if [ "${1-}" = gateway ]; then
+  gateway=$(folder sigs.k8s.io/gateway-api@v1.5.1 h1:RqVRIlkhLhUO8wOHKTLnTJA6o/1un4po4/6M1nRzdd0=)
+  echo "$gateway/config/crd/standard/gateway.networking.k8s.io_tlsroutes.yaml"
+  exit
+fi
 secrets=$(folder github.com/external-secrets/external-secrets@v1.3.2 h1:u2J8RjlHIeF0oZCqtl92adI/uZWUwOesJIDkfql6LqQ=)
 certificates=$(folder github.com/cert-manager/cert-manager@v1.19.6 h1:HxoNU9l0/K3nuNT6lzWpXPj13+fl6nxjNUPJ+8JC+fI=)
 printf '%s\n' "$secrets"/config/crds/bases/{external-secrets.io_externalsecrets,generators.external-secrets.io_passwords}.yaml \

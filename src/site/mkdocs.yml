@@ -81,6 +81,7 @@ nav:
       - Monitor: monitoring.md
       - Daily operations: daily-operations.md
       - Day-2 operations: day-2-operations.md
+      - Move data: moving-data.md
       - Troubleshoot with doctor: doctor.md
       - Migrate: migration.md
       - Upgrade statefulstack: upgrade.md

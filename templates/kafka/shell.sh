@@ -7,7 +7,7 @@ kafka_tool() {
     echo "this image has no $name" >&2
     return 127
   }
-  if [[ $# == 0 || " $* " == *' --bootstrap-'* ]]; then
+  if [[ ($# == 0 && $name != kafka-broker-api-versions) || " $* " == *' --bootstrap-'* ]]; then
     "$program" "$@"
     return
   fi

@@ -3,6 +3,7 @@ package dev.statefulstack.cassandra;
 import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
 
@@ -16,6 +17,11 @@ final class CassandraAdministration implements Administration {
     @Override
     public Leader leader() {
         return Leader.NONE;
+    }
+
+    @Override
+    public Rebuild rebuild() {
+        return new CassandraRebuild();
     }
 
     @Override

@@ -39,8 +39,8 @@ public record Applier(Tool tool, boolean prunes) {
     }
 
     /** Commands that change nothing that the tool manages. */
-    private static final Pattern HARMLESS =
-            Pattern.compile("kubectl apply |^sleep |^kubectl (-n \\S+ )?(exec|get|describe|wait|rollout status) "
+    private static final Pattern HARMLESS = Pattern.compile(
+            "kubectl apply |^sleep |^statefulstack rebalance |^kubectl (-n \\S+ )?(exec|get|describe|wait|rollout status) "
                     // With a comma it extends a list of options that the manifests set.
                     + "|^kubectl (-n \\S+ )?annotate configmap [^,]*$");
 

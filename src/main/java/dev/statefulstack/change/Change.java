@@ -88,7 +88,7 @@ public final class Change {
             types = new WrongTypes(before.documents(), after.documents(), to);
             hint = hint(before, after);
         }
-        Versions versions = new Versions(types.before(), types.after(), to);
+        Versions versions = new Versions(types.before(), types.after(), to, systems);
         List<Pair> pairs = versions.pairs();
         List<StatefulSetPair> rolling = new ArrayList<>();
         List<Document> applied = new ArrayList<>();
@@ -241,6 +241,7 @@ public final class Change {
                 ConfigChange.class,
                 RotationVerdicts.class,
                 ClaimChange.class,
+                StorageChange.class,
                 WorkloadChange.class,
                 OtherChange.class,
                 BudgetChange.class,
@@ -300,6 +301,7 @@ public final class Change {
                 StatefulSetPair set = new StatefulSetPair(pair, new Workload(before), new Workload(after));
                 new StatefulSetChange(subject, set.before(), set.after()).check();
                 ScaleChange.check(subject, set, systems);
+                StorageChange.check(subject, set, systems);
                 TemplateChange.check(subject, set, credentials.rotations());
                 new DataRisks(subject, set, checksDowngrades(set, systems)).check();
                 if (systems.stream().noneMatch(system -> system.owns(set.after()))) {

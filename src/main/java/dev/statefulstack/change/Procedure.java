@@ -11,6 +11,7 @@ import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -104,7 +105,11 @@ final class Procedure {
         if (!last.isEmpty()) {
             steps.add(last.step("Apply the clients, now that the servers accept their credentials."));
         }
-        steps.addAll(listed(after));
+        // A member can be rebuilt only when the other steps have put all replicas in place.
+        listed(after).stream()
+                .sorted(Comparator.comparing(
+                        step -> step.actions().get(0).operation() instanceof Operation.MoveVolumes))
+                .forEach(steps::add);
         return steps;
     }
 

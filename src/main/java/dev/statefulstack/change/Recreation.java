@@ -43,8 +43,11 @@ final class Recreation {
         if (before.losesVolumesWhenDeleted()) {
             remedy.keepVolumes(before);
         }
-        grow(remedy);
-        keepClass(remedy);
+        boolean moves = StorageChange.moves(set, subject.versions());
+        if (!moves) {
+            grow(remedy);
+            keepClass(remedy);
+        }
         if (stops) {
             return remedy.stopFirst(set).recreate(before.document());
         }
@@ -65,7 +68,8 @@ final class Recreation {
         } else if (service && subject.below("spec", "template").isEmpty()) {
             // Running pods keep their names under the old Service.
             remedy.then(Actions.replace(after, pods));
-        } else {
+        } else if (!moves || !subject.below("spec", "template").isEmpty()) {
+            // A move does not wait: a member on a class that does not work becomes ready only when it has moved back.
             remedy.then(Actions.rolled(after));
         }
         return remedy;
@@ -99,7 +103,7 @@ final class Recreation {
         }
     }
 
-    private static String storageClass(MapNode claim) {
+    static String storageClass(MapNode claim) {
         return Nodes.text(claim, "spec", "storageClassName");
     }
 
@@ -127,7 +131,7 @@ final class Recreation {
         return Actions.of(before, new Operation.AwaitCapacity(claims, Objects.requireNonNull(Quantities.parse(size))));
     }
 
-    private static String size(MapNode claim) {
+    static String size(MapNode claim) {
         return Nodes.text(claim, "spec", "resources", "requests", "storage");
     }
 

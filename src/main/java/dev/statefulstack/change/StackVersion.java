@@ -145,6 +145,12 @@ final class StackVersion {
                     member.claimTemplates().stream()
                             .map(claim -> Nodes.text(claim, "spec", "resources", "requests", "storage"))
                             .collect(Collectors.joining(" + ")));
+            amounts.put(
+                    "StorageClass",
+                    member.claimTemplates().stream()
+                            .map(Recreation::storageClass)
+                            .distinct()
+                            .collect(Collectors.joining(" + ")));
             all.put(member.name(), amounts);
         }
         return all;

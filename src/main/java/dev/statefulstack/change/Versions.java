@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -10,11 +11,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Both versions of all manifests. */
 @Internal
 public final class Versions {
     private final Documents before;
+    private final List<SystemComparison> systems;
     private final Documents after;
     private final List<Pair> pairs;
     private final Map<String, Pair> byKey = new HashMap<>();
@@ -22,7 +25,9 @@ public final class Versions {
     private final Map<String, Integer> podsByService = new HashMap<>();
     private final KubernetesVersion kubernetes;
 
-    Versions(List<Document> before, List<Document> after, KubernetesVersion kubernetes) {
+    Versions(
+            List<Document> before, List<Document> after, KubernetesVersion kubernetes, List<SystemComparison> systems) {
+        this.systems = systems;
         this.before = new Documents(before);
         this.after = new Documents(after);
         this.kubernetes = kubernetes;
@@ -50,6 +55,11 @@ public final class Versions {
     /** Whether one of the {@link #sets} has a single pod, and no other rack or zone behind the same headless Service. */
     boolean isSingleInstance(Workload set) {
         return set.replicas() == 1 && podsByService.getOrDefault(service(set), 1) == 1;
+    }
+
+    /** Null unless {@code replace} and {@code rebalance} work on this StatefulSet, so that steps can use them. */
+    public @Nullable Administration administration(Workload set) {
+        return StackSystems.of(set, systems);
     }
 
     public Documents before() {

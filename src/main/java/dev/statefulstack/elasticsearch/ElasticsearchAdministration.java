@@ -4,6 +4,7 @@ import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
@@ -28,6 +29,11 @@ final class ElasticsearchAdministration implements Administration {
     @Override
     public boolean servesClients(Workload set) {
         return !server(set).isDedicatedMaster();
+    }
+
+    @Override
+    public Rebuild rebuild() {
+        return new ElasticsearchRebuild();
     }
 
     @Override
@@ -82,7 +88,7 @@ final class ElasticsearchAdministration implements Administration {
         return server(set).isHttps() ? "https" : "http";
     }
 
-    private static Server server(Workload set) {
+    static Server server(Workload set) {
         return Server.in(List.of(set.document())).get(0);
     }
 }

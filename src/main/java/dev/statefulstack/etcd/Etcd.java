@@ -12,6 +12,7 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.plan.ImageReference;
@@ -134,18 +135,35 @@ public final class Etcd {
                                     + " bootstrapping a new one");
         }
         String added = set.addedPods().get(0);
+        return Remedy.steps()
+                .before(
+                        "Add " + added + " to the cluster with etcdctl member add.",
+                        addition(set.before(), now, set.before().firstPod(), added));
+    }
+
+    /** Returns the command that adds a pod with its URL in the server's member list; none if the list lacks it. */
+    static List<Action> addition(Workload set, Server server, String peer, String added) {
         List<Action> commands = new ArrayList<>();
-        for (String member : setting(now, "--initial-cluster").split(",", -1)) {
+        for (String member : setting(server, "--initial-cluster").split(",", -1)) {
             if (member.startsWith(added + "=")) {
                 String url = member.substring(added.length() + 1);
-                commands.add(Actions.of(set.before(), etcdctl(set, now, "member", "add", added, "--peer-urls=" + url))
+                commands.add(Actions.of(set, etcdctl(peer, server, "member", "add", added, "--peer-urls=" + url))
                         .disrupting()
                         .repeatedWhile(TOO_EARLY)
-                        .confirmedBy(etcdctl(set, now, "member", "list"), Pattern.quote(url))
+                        .confirmedBy(etcdctl(peer, server, "member", "list"), Pattern.quote(url))
                         .doneIf("Peer URLs already exists"));
             }
         }
-        return Remedy.steps().before("Add " + added + " to the cluster with etcdctl member add.", commands);
+        return commands;
+    }
+
+    /** The command takes a member id, which must be looked up in the cluster. */
+    static Action removal(Workload set, Server server, String peer, String removed) {
+        Operation remove = new Operation.ExecWithId(
+                etcdctl(peer, server, "member", "remove"),
+                etcdctl(peer, server, "member", "list"),
+                ", " + removed + ",");
+        return Actions.of(set, remove).disrupting().repeatedWhile(TOO_EARLY);
     }
 
     private static Remedy shrink(StatefulSetPair set) {
@@ -155,13 +173,10 @@ public final class Etcd {
         }
         Server now = SPEC.servers(set.after()).get(0);
         String removed = set.removedPods().get(0);
-        // The command takes a member id, which must be looked up in the cluster.
-        Operation remove = new Operation.ExecWithId(
-                etcdctl(set, now, "member", "remove"), etcdctl(set, now, "member", "list"), ", " + removed + ",");
         return Remedy.steps()
                 .before(
                         "Remove " + removed + " from the cluster with etcdctl member remove.",
-                        List.of(Actions.of(set.before(), remove).disrupting().repeatedWhile(TOO_EARLY)))
+                        List.of(removal(set.before(), now, set.before().firstPod(), removed)))
                 .withoutVolumes(set);
     }
 
@@ -176,14 +191,20 @@ public final class Etcd {
                         .before(
                                 "Enable the downgrade. etcd supports one minor version at a time, from 3.6 on.",
                                 List.of(Actions.of(
-                                                set.before(), etcdctl(set, now, "downgrade", "enable", series(version)))
+                                                set.before(),
+                                                etcdctl(
+                                                        set.before().firstPod(),
+                                                        now,
+                                                        "downgrade",
+                                                        "enable",
+                                                        series(version)))
                                         .doneIf("downgrade job in progress")))
                         .before(
                                 "Wait until STORAGE VERSION shows the older version for all members.",
                                 List.of(Actions.of(
                                                 set.before(),
                                                 etcdctl(
-                                                        set,
+                                                        set.before().firstPod(),
                                                         now,
                                                         "endpoint",
                                                         "status",
@@ -217,10 +238,10 @@ public final class Etcd {
         return "ETCD_" + flag.substring(2).toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    private static Operation.Exec etcdctl(StatefulSetPair set, Server server, String... words) {
+    private static Operation.Exec etcdctl(String pod, Server server, String... words) {
         List<String> all = new ArrayList<>(List.of("etcdctl"));
         all.addAll(List.of(words));
-        return new Operation.Exec(set.before().firstPod(), server.text("name"), all, List.of());
+        return new Operation.Exec(pod, server.text("name"), all, List.of());
     }
 
     /** Whether the variable is that of a flag which is set as well. */

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -55,6 +56,11 @@ final class EtcdAdministration implements Administration {
                     false);
             return List.of(Actions.of(set, move).disrupting().doneIf("no leader endpoint given"));
         };
+    }
+
+    @Override
+    public Rebuild rebuild() {
+        return new EtcdRebuild();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -196,15 +197,20 @@ final class AdminCommands {
                 "Generate a partition reassignment to brokers " + ids + ", and review it." + manualLoginHint(),
                 loggedIn(List.of(topics, plan)));
         add.accept(
-                "Execute the reassignment.", List.of(move("--execute").repeatedWhile("existing partition assignment")));
+                "Execute the reassignment.",
+                List.of(move("--execute", "--throttle", Long.toString(Console.DEFAULT_THROTTLE))
+                        .repeatedWhile("existing partition assignment")));
         add.accept(
                 "Repeat this until all reassignments are completed. It also removes replication throttles.",
                 List.of(move("--verify").repeatedWhile("still in progress").failedIf(" rather than ")));
     }
 
     /** The tool rejects an empty plan, which is what a cluster without topics gets. */
-    private Action move(String option) {
-        return call("kafka-reassign-partitions", "--reassignment-json-file", "/tmp/moves.json", option)
+    private Action move(String... options) {
+        return call(
+                        "kafka-reassign-partitions",
+                        Actions.concat(List.of("--reassignment-json-file", "/tmp/moves.json"), List.of(options))
+                                .toArray(String[]::new))
                 .needingPrevious()
                 .doneIf("reassignment list cannot be empty");
     }

@@ -14,13 +14,14 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.BiConsumer;
 
 /** Plans adding brokers to a running cluster, and decommissioning them. Kafka does not move existing partitions by itself. */
 final class BrokerChange {
@@ -41,14 +42,39 @@ final class BrokerChange {
     private BrokerChange() {}
 
     static ScaleContract scaleUp(StatefulSetPair set, Server server, Versions versions) {
-        return new ScaleContract(Effect.IN_PLACE, MORE, "", rebalance(set.after(), server, brokers(server, versions)));
+        return new ScaleContract(Effect.IN_PLACE, MORE, "", rebalance(server, versions));
     }
 
     /** The steps that reassign existing partitions, so that the new brokers get some. */
-    private static Remedy rebalance(Workload set, Server server, String ids) {
-        Remedy remedy = Remedy.steps().then(Actions.rolled(set));
-        new AdminCommands(server).reassign(ids, remedy::after);
+    private static Remedy rebalance(Server server, Versions versions) {
+        Remedy remedy = Remedy.steps().then(Actions.rolled(server.set()));
+        reassign(server, versions, versions.after(), List.of(), remedy::after);
         return remedy;
+    }
+
+    /** Third-party manifests get the commands of Kafka's own tool, because {@code rebalance} finds only stacks. */
+    private static void reassign(
+            Server server,
+            Versions versions,
+            Documents running,
+            List<String> leaving,
+            BiConsumer<String, List<Action>> add) {
+        List<Server> brokers = brokersOfCluster(server, running);
+        if (areOfStack(brokers, versions)
+                && brokers.stream()
+                        .anyMatch(each -> !leaving.containsAll(each.set().pods()))) {
+            add.accept(
+                    leaving.isEmpty()
+                            ? "Spread the partitions over all brokers, in throttled batches."
+                            : "Move the partitions off " + String.join(", ", leaving) + ", in throttled batches.",
+                    List.of(Reassignment.action(brokers, leaving, Collections.emptyMap())));
+        } else {
+            new AdminCommands(server).reassign(brokers(server, versions), add);
+        }
+    }
+
+    static boolean areOfStack(List<Server> brokers, Versions versions) {
+        return brokers.stream().allMatch(each -> versions.administration(each.set()) != null);
     }
 
     static ScaleContract scaleDown(StatefulSetPair set, Server server, Versions versions) {
@@ -67,14 +93,15 @@ final class BrokerChange {
                         Effect.AT_RISK,
                         FEWER,
                         "",
-                        decommission(Remedy.steps(), server, set.removedPods(), server, brokers(server, versions))
+                        decommission(Remedy.steps(), server, set.removedPods(), server, versions)
                                 .withoutVolumes(set));
     }
 
     /** Partitions are reassigned before their brokers stop, and a broker can be unregistered only after it has stopped. */
-    private static Remedy decommission(Remedy remedy, Server leaving, List<String> pods, Server staying, String ids) {
+    private static Remedy decommission(
+            Remedy remedy, Server leaving, List<String> pods, Server staying, Versions versions) {
         AdminCommands tools = new AdminCommands(staying);
-        tools.reassign(ids, remedy::before);
+        reassign(staying, versions, versions.before(), pods, remedy::before);
         List<Action> unregister = new ArrayList<>();
         for (String pod : pods) {
             int ordinal = Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
@@ -169,7 +196,7 @@ final class BrokerChange {
                                 old,
                                 old.set().pods(),
                                 staying.get(0),
-                                ids));
+                                versions));
             }
         }
     }
@@ -198,7 +225,7 @@ final class BrokerChange {
                         MORE,
                         fresh.spot("spec", "replicas"),
                         "new broker ids: " + ids(now) + "; existing: " + ids,
-                        rebalance(now.set(), now, brokers(now, versions)));
+                        rebalance(now, versions));
             }
         }
     }

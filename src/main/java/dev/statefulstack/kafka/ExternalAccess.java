@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.plan.ServicePlan;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * broker gets its own Service and advertised address. An additional Service is the bootstrap address.
  *
  * <pre>
- * {@code .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+ * {@code .external(ExternalAccess.loadBalancers("broker-{id}.kafka.example.com"))
  * .external(ExternalAccess.nodePorts("kafka.example.com", 31090))
  * }</pre>
  */
@@ -21,6 +22,7 @@ public final class ExternalAccess {
     private final @Nullable Integer firstPort;
     private final boolean keepsClientAddress;
     private final Map<String, String> annotations;
+    private final ServicePlan.@Nullable Gateway gateway;
     private final String expression;
 
     private ExternalAccess(
@@ -28,7 +30,9 @@ public final class ExternalAccess {
             @Nullable Integer firstPort,
             boolean keepsClientAddress,
             Map<String, String> annotations,
+            ServicePlan.@Nullable Gateway gateway,
             String typed) {
+        this.gateway = gateway;
         this.host = host;
         this.firstPort = firstPort;
         this.keepsClientAddress = keepsClientAddress;
@@ -41,10 +45,11 @@ public final class ExternalAccess {
      *
      * @param hosts a pattern for the advertised host names, with <code>{id}</code> (the node id) or <code>{name}</code>
      *     (the pod name). The bootstrap host has {@code bootstrap} in place of the id:
-     *     {@code kafka-bootstrap.example.com}. The stack creates no DNS records; see {@link #annotation}.
+     *     {@code broker-bootstrap.kafka.example.com}. The stack creates no DNS records; see {@link #annotation}.
      */
     public static ExternalAccess loadBalancers(String hosts) {
-        return new ExternalAccess(textOf(hosts), null, false, new TreeMap<>(), "loadBalancers(" + quote(hosts) + ")");
+        return new ExternalAccess(
+                textOf(hosts), null, false, new TreeMap<>(), null, "loadBalancers(" + quote(hosts) + ")");
     }
 
     /**
@@ -57,7 +62,39 @@ public final class ExternalAccess {
      */
     public static ExternalAccess nodePorts(String host, int firstPort) {
         return new ExternalAccess(
-                textOf(host), firstPort, false, new TreeMap<>(), "nodePorts(" + quote(host) + ", " + firstPort + ")");
+                textOf(host),
+                firstPort,
+                false,
+                new TreeMap<>(),
+                null,
+                "nodePorts(" + quote(host) + ", " + firstPort + ")");
+    }
+
+    /**
+     * Exposes the brokers through a Gateway's port 443, with a TLSRoute for each broker and one for bootstrapping. The stack needs TLS,
+     * and the Gateway a TLS listener in the mode {@code Passthrough}.
+     *
+     * @param hosts a pattern for the host names, as in {@link #loadBalancers}. They must resolve to the Gateway
+     * @param namespace the Gateway's namespace
+     * @param name the Gateway's name
+     */
+    public static ExternalAccess gateway(String hosts, String namespace, String name) {
+        return gateway(hosts, namespace, name, 443, "");
+    }
+
+    /** Exposes the brokers through another port of a Gateway. They advertise that port, and listen on their own. */
+    public static ExternalAccess gateway(String hosts, String namespace, String name, int port) {
+        return gateway(hosts, namespace, name, port, ", " + port);
+    }
+
+    private static ExternalAccess gateway(String hosts, String namespace, String name, int port, String typedPort) {
+        return new ExternalAccess(
+                textOf(hosts),
+                null,
+                false,
+                new TreeMap<>(),
+                new ServicePlan.Gateway(textOf(namespace), textOf(name), port),
+                "gateway(" + quote(hosts) + ", " + quote(namespace) + ", " + quote(name) + typedPort + ")");
     }
 
     /**
@@ -75,6 +112,7 @@ public final class ExternalAccess {
                 firstPort,
                 keepsClientAddress,
                 more,
+                gateway,
                 expression + ".annotation(" + quote(key) + ", " + quote(text) + ")");
     }
 
@@ -83,7 +121,7 @@ public final class ExternalAccess {
      * Kubernetes node that runs a broker then accepts its traffic; load balancers detect this with health checks.
      */
     public ExternalAccess keepClientAddress() {
-        return new ExternalAccess(host, firstPort, true, annotations, expression + ".keepClientAddress()");
+        return new ExternalAccess(host, firstPort, true, annotations, gateway, expression + ".keepClientAddress()");
     }
 
     /** Maps null to an empty string, so that validation reports it together with all other mistakes. */
@@ -104,6 +142,11 @@ public final class ExternalAccess {
     @Nullable
     Integer firstPort() {
         return firstPort;
+    }
+
+    /** Null unless the brokers are behind a Gateway. */
+    ServicePlan.@Nullable Gateway parent() {
+        return gateway;
     }
 
     boolean keepsClientAddress() {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a Service exposes the port that each broker advertises to external clients. */
+/** Checks that a Service or a route exposes the port that each broker advertises to external clients. */
 final class ExternalAccessCheck implements ManifestCheck {
     private static final Rule NOT_SERVED = Rule.error(
                     "kafka-external-not-served",
@@ -30,6 +30,7 @@ final class ExternalAccessCheck implements ManifestCheck {
 
     @Override
     public void check(Inventory all) {
+        GatewayRoutes routes = new GatewayRoutes(all.documents());
         for (Server server : all.servers(Server.READER)) {
             if (server.isBroker() && !server.isUnseenSetting(ConfigKey.ADVERTISED)) {
                 List<ServiceDocument> services = new ArrayList<>();
@@ -38,13 +39,13 @@ final class ExternalAccessCheck implements ManifestCheck {
                         services.add(service);
                     }
                 }
-                new BrokerServices(server, services).check();
+                new BrokerServices(server, services, routes).check();
             }
         }
     }
 
     /** The brokers of one StatefulSet, with the Services of its namespace. */
-    private record BrokerServices(Server server, List<ServiceDocument> services) {
+    private record BrokerServices(Server server, List<ServiceDocument> services, GatewayRoutes routes) {
         void check() {
             for (ListenerAddress listener : server.advertised()) {
                 Map<Integer, String> advertised = new TreeMap<>();
@@ -62,9 +63,13 @@ final class ExternalAccessCheck implements ManifestCheck {
         private void check(ListenerAddress listener, Map<Integer, String> advertised) {
             String target = target(listener.name());
             Map<Integer, List<String>> open = new TreeMap<>();
-            boolean hasWayIn = !server.set().document().isFromFile();
+            // A stack is checked without its environment, which may have the routes to such Services.
+            boolean hasWayIn = !server.set().document().isFromFile()
+                    && services.stream()
+                            .noneMatch(service -> service.selector().containsKey(POD_NAME)
+                                    && service.text("type").equals("ClusterIP"));
             for (Integer ordinal : advertised.keySet()) {
-                List<String> ports = openPorts(ordinal, target);
+                List<String> ports = openPorts(ordinal, target, AdvertisedAddress.of(server, listener, ordinal));
                 open.put(ordinal, ports);
                 hasWayIn |= !ports.isEmpty();
             }
@@ -103,13 +108,18 @@ final class ExternalAccessCheck implements ManifestCheck {
         }
 
         /** The external ports that route to this broker's listener only. */
-        private List<String> openPorts(int ordinal, @Nullable String target) {
+        private List<String> openPorts(int ordinal, @Nullable String target, AdvertisedAddress address) {
             Map<String, String> labels = new TreeMap<>(server.set().podLabels());
             labels.put(POD_NAME, server.set().name() + "-" + ordinal);
             List<String> open = new ArrayList<>();
             for (ServiceDocument service : services) {
                 boolean own = server.replicas() == 1 || service.selector().containsKey(POD_NAME);
                 if (own && Workload.selects(service.selector(), labels)) {
+                    for (MapNode port : service.ports()) {
+                        if (target == null || target.equals(targetOf(port))) {
+                            open.addAll(routes.ports(service.document(), Nodes.text(port, "port"), address));
+                        }
+                    }
                     boolean balanced = service.text("type").equals("LoadBalancer");
                     for (MapNode port : portsRoutedTo(service, target)) {
                         open.add(Nodes.text(port, balanced ? "port" : "nodePort"));

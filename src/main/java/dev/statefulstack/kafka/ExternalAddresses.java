@@ -52,15 +52,21 @@ final class ExternalAddresses {
         Member self = new Member(NODE_ID_REFERENCE, "$(" + Env.POD_NAME + ")", "");
         Integer first = access.firstPort();
         // Kubernetes cannot add numbers, so the port is a prefix followed by the node id.
-        String ownPort =
-                first == null ? Integer.toString(port) : prefix(first, brokers.firstOrdinal()) + NODE_ID_REFERENCE;
+        String ownPort = first == null
+                ? Integer.toString(publicPort())
+                : prefix(first, brokers.firstOrdinal()) + NODE_ID_REFERENCE;
         return LISTENER + "://" + host(access, self) + ":" + ownPort;
+    }
+
+    private int publicPort() {
+        ServicePlan.Gateway gateway = access.parent();
+        return gateway == null ? port : gateway.port();
     }
 
     /** The bootstrap address for external clients. */
     String bootstrap() {
         Integer first = access.firstPort();
-        return host(access, bootstrapMember(settings.name())) + ":" + (first == null ? port : first - 1);
+        return host(access, bootstrapMember(settings.name())) + ":" + (first == null ? publicPort() : first - 1);
     }
 
     /** The DNS names for the certificate: a wildcard if only the first label differs, otherwise every name. */
@@ -99,11 +105,18 @@ final class ExternalAddresses {
         access.annotations()
                 .forEach((key, text) ->
                         annotations.put(key, PeerExpression.of(text).forOne(outside, List.of())));
+        ServicePlan.Gateway gateway = access.parent();
         return ServicePlan.external(
                 service(settings.name(), member.id()),
                 brokers.role(),
                 port(port),
-                new ServicePlan.ExternalExposure(pod, nodePort, access.keepsClientAddress(), annotations));
+                new ServicePlan.ExternalExposure(
+                        pod,
+                        nodePort,
+                        access.keepsClientAddress(),
+                        annotations,
+                        List.of(),
+                        gateway == null ? null : new ServicePlan.Route(gateway, host(access, member))));
     }
 
     /** A client port, so the NetworkPolicy treats it like the internal one. */

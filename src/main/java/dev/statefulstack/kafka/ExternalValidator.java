@@ -9,6 +9,7 @@ import dev.statefulstack.plan.Member;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.PeerExpression;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
@@ -49,6 +50,11 @@ final class ExternalValidator extends ChecksBase {
             "without authentication, anyone who can reach the address can read and write every topic; without TLS, anyone"
                     + " on the network path can read the traffic",
             "Apache Kafka documentation: Security");
+
+    private static final Rule GATEWAY = Rule.fatal(
+            "kafka-external-gateway-unusable",
+            "a TLSRoute names a port of a Gateway, which picks the broker by the host name in the TLS handshake",
+            "kubernetes-sigs/gateway-api 1.5.1, TLSRoute");
 
     static final Rule MISSING = Rule.fatal(
             "kafka-external-missing",
@@ -93,6 +99,10 @@ final class ExternalValidator extends ChecksBase {
         security();
         name();
         annotations();
+        ServicePlan.Gateway gateway = access.parent();
+        if (gateway != null) {
+            gateway(gateway);
+        }
         if (access.firstPort() == null) {
             loadBalancers();
         } else {
@@ -115,6 +125,27 @@ final class ExternalValidator extends ChecksBase {
                                 : "neither encrypts nor authenticates"),
                 "call .secure(), or use .clientTls(secret) with .clientCertificates() or .scram(secret, users...); or restrict access with"
                         + " a firewall, and call .allow(\"kafka-external-plaintext\", reason)");
+    }
+
+    private void gateway(ServicePlan.Gateway gateway) {
+        if (settings.security().tlsSecret() == null) {
+            add(GATEWAY, "the listener EXTERNAL has no TLS", "call .secure() or .clientTls(secret)");
+        }
+        if (!isHost(gateway.namespace()) || gateway.namespace().contains(".") || !Names.isSubdomain(gateway.name())) {
+            add(
+                    GATEWAY,
+                    "'" + gateway.namespace() + "' and '" + gateway.name() + "' are not a namespace and a name",
+                    "write them as kubectl get gateways -A shows them");
+        }
+        if (gateway.port() < 1 || gateway.port() > Port.HIGHEST) {
+            add(
+                    PortRules.RANGE,
+                    "the Gateway's port is " + gateway.port(),
+                    "use the port of its TLS listener, such as 443");
+        }
+        if (access.keepsClientAddress()) {
+            add(GATEWAY, "the brokers see the Gateway's address, not the client's", "remove .keepClientAddress()");
+        }
     }
 
     private void name() {
@@ -149,7 +180,7 @@ final class ExternalValidator extends ChecksBase {
         String hosts = access.host();
         boolean byId = hosts.contains("{id}");
         String problem = PeerExpression.of(hosts).problem(List.of(), true);
-        String fix = "use a pattern such as \"kafka-{id}.example.com\"";
+        String fix = "use a pattern such as \"broker-{id}.kafka.example.com\"";
         if (problem != null) {
             add(HOST, problem, fix);
         } else if (!byId && !hosts.contains("{name}")) {

@@ -1,14 +1,17 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -17,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The leader and the lag are those of the KRaft quorum, because each partition has its own. The tools run on brokers. */
 final class KafkaAdministration implements Administration {
-    /** A row of {@code describe --replication}: the node id, the lag and the status. Only newer versions have a directory id. */
+    /** A row of {@code describe --replication}: the node id, the end offset, the lag and the status. Only newer versions have a directory id. */
     private static final Pattern ROW = Pattern.compile(
-            "(?m)^(\\d+)\\h+(?:\\S+\\h+)?-?\\d+\\h+(\\d{1,18})\\h+-?\\d+\\h+-?\\d+\\h+(Leader|Follower|Observer)\\b");
+            "(?m)^(\\d+)\\h+(?:\\S+\\h+)?(-?\\d{1,18})\\h+(\\d{1,18})\\h+-?\\d+\\h+-?\\d+\\h+(Leader|Follower|Observer)\\b");
 
     @Override
     public boolean isMember(Workload set) {
@@ -46,11 +49,13 @@ final class KafkaAdministration implements Administration {
     private static List<Role> roles(String answer, List<Workload> sets) {
         List<Role> roles = new ArrayList<>();
         for (MatchResult row : ROW.matcher(answer).results().toList()) {
-            String name = row.group(3).toLowerCase(Locale.ROOT);
+            String name = row.group(4).toLowerCase(Locale.ROOT);
             Role role = name.equals("leader")
                     ? Role.leader(name)
-                    : Role.follower(name).behind(Long.parseLong(row.group(2)));
-            pod(row.group(1), sets).ifPresent(pod -> roles.add(role.about(pod)));
+                    : Role.follower(name).behind(Long.parseLong(row.group(3)));
+            pod(row.group(1), sets)
+                    .ifPresent(pod ->
+                            roles.add(role.at(Long.parseLong(row.group(2))).about(pod)));
         }
         return roles;
     }
@@ -78,6 +83,22 @@ final class KafkaAdministration implements Administration {
     }
 
     @Override
+    public Rebuild rebuild() {
+        return new KafkaRebuild();
+    }
+
+    @Override
+    public Action rebalance(List<Workload> sets, List<String> leaving, Map<String, Integer> factors) {
+        return Reassignment.action(
+                sets.stream()
+                        .map(KafkaAdministration::server)
+                        .filter(Server::isBroker)
+                        .toList(),
+                leaving,
+                factors);
+    }
+
+    @Override
     public AdminShell shell(Workload set, String pod) {
         return AdminShell.bash(new AdminCommands(server(set), pod).shellFunctions(), "kafka-topics.sh", "--list");
     }
@@ -87,7 +108,7 @@ final class KafkaAdministration implements Administration {
         return Forwarding.refused("a Kafka client connects to every broker, at the address that the broker advertises");
     }
 
-    private static Server server(Workload set) {
+    static Server server(Workload set) {
         return Objects.requireNonNull(Server.nodeOf(set.document()));
     }
 }

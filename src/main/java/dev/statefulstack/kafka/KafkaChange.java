@@ -76,7 +76,8 @@ public final class KafkaChange implements SystemComparison {
 
     @Override
     public List<Rule> rules() {
-        return Rule.in(KafkaChange.class, BrokerChange.class, RemovedUsers.class, TopicChange.class);
+        return Rule.in(
+                KafkaChange.class, BrokerChange.class, RemovedUsers.class, TopicChange.class, FactorChange.class);
     }
 
     @Override

@@ -449,7 +449,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                 partitions);
     }
 
-    /** Declares a topic with its own replication factor, which applies only when the topic is created. */
+    /** Declares a topic with its own replication factor, to which {@code apply} reassigns the topic when you change it. */
     public KafkaStack topic(String name, int partitions, int replicationFactor) {
         return put(
                 KafkaOptions.TOPIC,
@@ -550,7 +550,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     /**
      * Returns {@code bootstrap.servers} for clients outside the Kubernetes cluster:
-     * {@code kafka-bootstrap.example.com:9094}. External names are not in the cluster DNS, so {@link #dns()} does not list
+     * {@code broker-bootstrap.kafka.example.com:9094}. External names are not in the cluster DNS, so {@link #dns()} does not list
      * them.
      *
      * @throws InvalidStackException if there is a finding of severity error, or the stack has no external access
@@ -563,7 +563,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                     ExternalValidator.MISSING,
                     null,
                     "the stack has no external access",
-                    "call .external(ExternalAccess.loadBalancers(\"kafka-{id}.example.com\"))")));
+                    "call .external(ExternalAccess.loadBalancers(\"broker-{id}.kafka.example.com\"))")));
         }
         return external.bootstrap();
     }

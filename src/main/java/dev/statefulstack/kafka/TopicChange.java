@@ -31,10 +31,6 @@ final class TopicChange {
             "kafka-partitions-added",
             "existing records stay where they are, so new records of a key can go to another partition and be read out of order",
             "Apache Kafka documentation: modifying topics");
-    private static final Rule FACTOR = Rule.warning(
-            "kafka-replication-factor-changed",
-            "the replication factor applies when a topic is created; later, only a partition reassignment changes it",
-            "Apache Kafka documentation: increasing replication factor");
     private static final Rule RETENTION = Rule.warning(
             "kafka-retention-shortened",
             "brokers delete the records beyond the new limit within minutes, and a revert does not restore them",
@@ -52,9 +48,11 @@ final class TopicChange {
     private final Server broker;
     private final Declarations before;
     private final Declarations after;
+    private final Versions versions;
     private final Verdicts verdicts;
 
-    private TopicChange(Pair config, Server was, Server broker, Verdicts verdicts) {
+    private TopicChange(Pair config, Server was, Server broker, Versions versions, Verdicts verdicts) {
+        this.versions = versions;
         this.spot = config.spot("data", Declarations.FILE);
         this.was = was;
         this.broker = broker;
@@ -83,7 +81,7 @@ final class TopicChange {
                     ? configs.remove(set.after().document().stackId())
                     : null;
             if (config != null && was != null && broker != null) {
-                TopicChange change = new TopicChange(config, was, broker, verdicts);
+                TopicChange change = new TopicChange(config, was, broker, versions, verdicts);
                 change.topics();
                 if (config.after() == null) {
                     change.withoutJob(
@@ -97,7 +95,7 @@ final class TopicChange {
         List<String> removed = new ArrayList<>();
         List<String> fewer = new ArrayList<>();
         List<String> more = new ArrayList<>();
-        List<String> factors = new ArrayList<>();
+        List<FactorChange.Topic> factors = new ArrayList<>();
         List<String> shorter = new ArrayList<>();
         before.topics().forEach((name, old) -> {
             KafkaOptions.Topic now = after.topics().get(name);
@@ -110,7 +108,11 @@ final class TopicChange {
                         .add(name + " " + old.partitions() + " -> " + now.partitions());
             }
             if (!Objects.equals(old.factor(), now.factor()) && !factor(old, was).equals(factor(now, broker))) {
-                factors.add(name + " " + factor(old, was) + " -> " + factor(now, broker));
+                factors.add(new FactorChange.Topic(
+                        name,
+                        factor(old, was),
+                        factor(now, broker),
+                        after.config(name).getOrDefault(TopicKeys.MIN_IN_SYNC, broker.setting(ConfigKey.MIN_IN_SYNC))));
             }
             List<String> losses =
                     Retention.of(after.config(name), broker).lossesSince(Retention.of(before.config(name), was));
@@ -125,12 +127,7 @@ final class TopicChange {
                 fewer,
                 "keep the number, or declare a new topic and move its producers and consumers there");
         report(Effect.IN_PLACE, MORE, "more partitions: ", more, "");
-        report(
-                Effect.IGNORED,
-                FACTOR,
-                "another replication factor: ",
-                factors,
-                "keep the factor, or also change the replicas of each partition with kafka-reassign-partitions");
+        new FactorChange(spot, broker, versions, verdicts).check(factors);
         report(
                 Effect.AT_RISK,
                 RETENTION,
@@ -154,7 +151,7 @@ final class TopicChange {
         }
     }
 
-    private static String names(List<String> all) {
+    static String names(List<String> all) {
         return String.join(", ", all.subList(0, Math.min(SHOWN, all.size())))
                 + (all.size() > SHOWN ? " and " + (all.size() - SHOWN) + " more" : "");
     }

@@ -38,6 +38,10 @@ public final class ApplyMojo extends ProcedureMojoBase {
     @Parameter(property = "statefulstack.details", defaultValue = "false")
     private boolean details;
 
+    /** How fast a Kafka broker copies reassigned partitions, in bytes per second. Default: 50Mi. */
+    @Parameter(property = "statefulstack.throttle")
+    private @Nullable String throttle;
+
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = clusterCommand("apply");
@@ -47,6 +51,9 @@ public final class ApplyMojo extends ProcedureMojoBase {
         // The project's version of the library may be too old for this flag.
         if (details) {
             command.add("--details");
+        }
+        if (throttle != null) {
+            command.add("--throttle=" + throttle);
         }
         runProcedure(library, command, Flags::ofApply);
     }

@@ -57,6 +57,9 @@ public record Labels(
     /** The annotation of a StatefulSet that reuses the volumes of a Helm release. Its value is the release name. */
     public static final String TAKES_OVER = PREFIX + "takes-over";
 
+    /** The finalizer on the old PVC of a member that {@code replace} holds back. */
+    public static final String HOLD = PREFIX + "hold";
+
     /** Annotates the objects of a development environment, so that {@code plan} recognizes them. */
     public static final String DEVELOPMENT = PREFIX + "development";
 

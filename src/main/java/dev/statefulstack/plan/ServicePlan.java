@@ -28,7 +28,7 @@ public record ServicePlan(
         BACKENDS,
         /** ClusterIP: one address for all ready pods. */
         CLIENTS,
-        /** LoadBalancer or NodePort, for one member or for all ready pods. */
+        /** LoadBalancer, NodePort or the backend of a Gateway, for one member or for all ready pods. */
         EXTERNAL
     }
 
@@ -40,25 +40,27 @@ public record ServicePlan(
      * @param keepsClientAddress whether to preserve the client's source IP; nodes without a member then drop the traffic
      * @param annotations the Service's annotations, such as those for load balancer and DNS controllers
      * @param sourceRanges the only addresses that may connect, in CIDR notation; empty for all
+     * @param route the way through a Gateway, in place of a load balancer; null for none
      */
     public record ExternalExposure(
             @Nullable String member,
             @Nullable Integer nodePort,
             boolean keepsClientAddress,
             Map<String, String> annotations,
-            List<String> sourceRanges) {
-        /** For clients with any address. */
-        public ExternalExposure(
-                @Nullable String member,
-                @Nullable Integer nodePort,
-                boolean keepsClientAddress,
-                Map<String, String> annotations) {
-            this(member, nodePort, keepsClientAddress, annotations, List.of());
-        }
-
+            List<String> sourceRanges,
+            @Nullable Route route) {
         public ExternalExposure {
             annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));
         }
+    }
+
+    /** The listeners of a Gateway on one port, which pass TLS through. */
+    public record Gateway(String namespace, String name, int port) {}
+
+    /** A TLSRoute for one host name. */
+    public record Route(Gateway gateway, String host) {
+        public static final String API_VERSION = "gateway.networking.k8s.io/v1";
+        public static final String KIND = "TLSRoute";
     }
 
     public ServicePlan {

@@ -138,7 +138,9 @@ final class MajorUpgrade {
         remedy.justBefore("Refresh the statistics of " + name + ".", refresh());
         remedy.justBefore("Take the first backup of " + name + " with PostgreSQL " + major + ".", backUp());
         for (String last : replicas.stream().limit(1).toList()) {
-            remedy.justBefore("Delete the last old volume of " + name + ", now that the new backup has its data.", List.of(deleteVolume(last)));
+            remedy.justBefore(
+                    "Delete the last old volume of " + name + ", now that the new backup has its data.",
+                    List.of(deleteVolume(last)));
         }
         // These can fail for good, which must not hold back the backup or the last member.
         return remedy.after(

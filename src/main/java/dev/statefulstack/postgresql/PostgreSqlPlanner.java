@@ -3,7 +3,6 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Identity;

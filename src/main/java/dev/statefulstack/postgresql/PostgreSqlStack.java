@@ -249,7 +249,9 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
 
     @Override
     protected List<String> proxyNames(Settings settings) {
-        return Pooler.isIn(settings) ? settings.dns().certificateNames(List.of(), Pooler.name(settings.name())) : List.of();
+        return Pooler.isIn(settings)
+                ? settings.dns().certificateNames(List.of(), Pooler.name(settings.name()))
+                : List.of();
     }
 
     @Override

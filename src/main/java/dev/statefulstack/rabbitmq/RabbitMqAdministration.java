@@ -3,6 +3,7 @@ package dev.statefulstack.rabbitmq;
 import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -21,6 +22,11 @@ final class RabbitMqAdministration implements Administration {
     @Override
     public Leader leader() {
         return Leader.NONE;
+    }
+
+    @Override
+    public Rebuild rebuild() {
+        return new RabbitMqRebuild();
     }
 
     @Override

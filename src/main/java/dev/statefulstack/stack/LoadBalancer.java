@@ -1,13 +1,11 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.ServicePlan;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * One address for clients outside the Kubernetes cluster, for systems whose clients need no particular member.
@@ -35,7 +33,8 @@ record LoadBalancer(String host, List<String> ranges) {
                 null,
                 true,
                 Collections.singletonMap(Labels.EXTERNAL_HOST, balancer.host),
-                List.copyOf(new TreeSet<>(balancer.ranges)));
+                List.copyOf(new TreeSet<>(balancer.ranges)),
+                null);
         return plan.withService(new ServicePlan(
                 settings.name() + "-external",
                 ServicePlan.Kind.EXTERNAL,

@@ -11,6 +11,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.RestoreSettings;
 import dev.statefulstack.plan.SecretKeys;
+import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.TargetCluster;
 import dev.statefulstack.stack.Requirement.Kind;
 import dev.statefulstack.tree.MapNode;
@@ -141,7 +142,7 @@ final class Requirements {
     /** What an object needs by its kind. */
     private void object(Document document) {
         String apiVersion = Nodes.text(document.root(), "apiVersion");
-        if (!Inventory.isBuiltIn(apiVersion)) {
+        if (!Inventory.isBuiltIn(apiVersion) || apiVersion.equals(ServicePlan.Route.API_VERSION)) {
             add(document, Kind.CUSTOM_RESOURCE, document.kind(), apiVersion);
         }
         if (!document.namespace().isEmpty() && !document.namespace().equals("default")) {

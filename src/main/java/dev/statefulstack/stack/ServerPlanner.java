@@ -27,15 +27,14 @@ final class ServerPlanner {
     private ServerPlanner() {}
 
     static Plan complete(ServerBase<?> stack, Plan plan, Settings settings) {
-        Plan encrypted =
-                withCertificates(LoadBalancer.addTo(plan, stack, settings), stack, settings);
+        Plan encrypted = withCertificates(LoadBalancer.addTo(plan, stack, settings), stack, settings);
         DesiredState state = stack.desiredState(settings, plan);
         return BackupPlanner.addTo(
                 state == null ? encrypted : withJobs(encrypted, state, stack, settings), stack, settings);
     }
 
     private static Plan withCertificates(Plan plan, ServerBase<?> stack, Settings settings) {
- Encryption encryption = stack.encryption(settings);
+        Encryption encryption = stack.encryption(settings);
         Security security = settings.security();
         List<Certificate> all = new ArrayList<>(plan.parts().certificates());
         Set<Certificate.Need> needs = EnumSet.noneOf(Certificate.Need.class);

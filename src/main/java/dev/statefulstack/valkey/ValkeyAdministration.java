@@ -4,6 +4,7 @@ import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
@@ -30,8 +31,13 @@ final class ValkeyAdministration implements Administration {
                 && !component(set).equals("sentinel");
     }
 
-    private static String component(Workload set) {
+    static String component(Workload set) {
         return set.podLabels().getOrDefault(Labels.COMPONENT, "");
+    }
+
+    @Override
+    public Rebuild rebuild() {
+        return new ValkeyRebuild();
     }
 
     @Override

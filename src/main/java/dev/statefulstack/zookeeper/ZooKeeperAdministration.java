@@ -3,6 +3,7 @@ package dev.statefulstack.zookeeper;
 import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
@@ -55,6 +56,11 @@ final class ZooKeeperAdministration implements Administration {
     @Override
     public long lag(long leader, long follower) {
         return Math.max(0, leader - Math.max(follower, leader >> Integer.SIZE << Integer.SIZE));
+    }
+
+    @Override
+    public Rebuild rebuild() {
+        return Rebuild.OF_VOTERS;
     }
 
     @Override

@@ -46,7 +46,9 @@ class EveryServerTest {
 
     private static Environment shop(ServerBase<?> server) {
         return Environment.only(
-                server, ORDERS.springBoot().uses(server), MAILER.replicas(1).quarkus().uses(server, Grant.read("orders")));
+                server,
+                ORDERS.springBoot().uses(server),
+                MAILER.replicas(1).quarkus().uses(server, Grant.read("orders")));
     }
 
     /** TLS turns Elasticsearch's authentication on. */

@@ -161,13 +161,10 @@ class ProcedureTest {
                         commands(between(
                                 kafka.replicas(5).yaml(), kafka.replicas(4).yaml()))))
                 .containsSubsequence(
-                        "ssl.keystore.key=${dir:/etc/statefulstack/tls/internal:tls.key}",
-                        "kafka-topics.sh",
-                        "--broker-list 100,101,102,103 --generate",
-                        "--execute",
-                        "--verify",
+                        "rebalance kafka-broker --without kafka-broker-104",
                         "kubectl apply -f new.yaml",
                         "wait --for=delete --timeout=15m pod/kafka-broker-104",
+                        "ssl.keystore.key=${dir:/etc/statefulstack/tls/internal:tls.key}",
                         "--id 104",
                         "delete pvc data-kafka-broker-104");
     }

@@ -199,7 +199,7 @@ class StopAndStartTest {
         assertThat(ids(plan(stopped(RACKS, "db-dc1-r2"), RACKS))).containsExactly("sts-started");
         assertThat(plan(BROKERS, stopped(BROKERS, "db-broker")).text())
                 .contains("still running: db.")
-                .doesNotContain("reassign", "unregister");
+                .doesNotContain("reassign", "rebalance", "unregister");
         assertThat(ids(plan(stopped(BROKERS, "db-broker"), BROKERS))).containsExactly("sts-started");
     }
 
@@ -207,7 +207,7 @@ class StopAndStartTest {
     void stoppedBrokersAreNotDecommissioned() {
         assertThat(plan(stopped(BROKERS, "db-broker"), stack("kafka").yaml()).text())
                 .contains("start them first")
-                .doesNotContain("kafka-reassign-partitions");
+                .doesNotContain("kafka-reassign-partitions", "rebalance");
     }
 
     @Test

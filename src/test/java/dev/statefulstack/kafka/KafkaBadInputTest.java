@@ -279,7 +279,7 @@ class KafkaBadInputTest {
                         "EXTERNAL neither encrypts"),
                 error(balancers("kafka.example.com"), "kafka-external-host-illegal", "'kafka.example.com' is the same"),
                 error(balancers(null), "kafka-external-host-illegal", "loadBalancers(null)"),
-                error(balancers(""), "kafka-external-host-illegal", "kafka-{id}.example.com"),
+                error(balancers(""), "kafka-external-host-illegal", "broker-{id}.kafka.example.com"),
                 error(
                         balancers("kafka-{ordinal}.example.com"),
                         "kafka-external-host-illegal",

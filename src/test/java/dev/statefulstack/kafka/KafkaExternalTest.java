@@ -220,7 +220,7 @@ class KafkaExternalTest {
         assertThatThrownBy(THREE::externalBootstrapServers)
                 .isInstanceOf(InvalidStackException.class)
                 .hasMessageContaining("kafka-external-missing")
-                .hasMessageContaining(".external(ExternalAccess.loadBalancers(\"kafka-{id}.example.com\"))");
+                .hasMessageContaining(".external(ExternalAccess.loadBalancers(\"broker-{id}.kafka.example.com\"))");
     }
 
     @Test

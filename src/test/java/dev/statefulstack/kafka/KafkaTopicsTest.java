@@ -146,7 +146,7 @@ class KafkaTopicsTest {
                 .containsExactly("in place: more partitions: orders 6 -> 12");
         assertThat(verdicts(ORDERS, OPEN.topic("orders", 12, 3))).isEmpty();
         assertThat(verdicts(ORDERS, OPEN.topic("orders", 12, 2)))
-                .containsExactly("ignored: another replication factor: orders 3 -> 2");
+                .containsExactly("at risk: another replication factor: orders 3 -> 2");
     }
 
     @Test

@@ -159,6 +159,7 @@ class ProcedureClusterTest {
             commands.append("kubectl apply --validate=false -f ").append(first).append('\n');
             commands.append(untilItRuns(Manifests.read(old)));
             commands.append("kubectl() { case \" $* \" in *' exec '*) ;; *) command kubectl \"$@\" ;; esac; }\n");
+            commands.append("statefulstack() { :; }\n");
             commands.append(procedure.commands()).append('\n');
             commands.append("kubectl diff -f ").append(after).append(" >&2\n");
             ControlPlane.Result result = cluster.run("exec 2>&1; " + commands);

@@ -6,8 +6,8 @@ import java.util.List;
 /** What an API server has against manifests that it should take as they are. */
 final class Refusals {
     /** Kinds of others that stacks write; no API server knows them by itself. */
-    private static final List<String> CUSTOM =
-            List.of("Certificate", "ServiceMonitor", "PrometheusRule", "Issuer", "ExternalSecret", "Password");
+    private static final List<String> CUSTOM = List.of(
+            "Certificate", "ServiceMonitor", "PrometheusRule", "Issuer", "ExternalSecret", "Password", "TLSRoute");
 
     private Refusals() {}
 

@@ -119,6 +119,8 @@ class BackupCompatibilityNodesTest {
             List<String> old = times(failed);
             assertThat(old).hasSize(3);
 
+            // doctor would report the failed restore test after the update.
+            run.scenario.type("kubectl -n production delete jobs --field-selector=status.successful=0");
             run.scenario.update("today's manifests", OpenShiftNodesTest.yaml(shop.backup(STORE)));
             assertThat(times(run.succeeds("--test"))).isEqualTo(old.subList(1, 3));
             assertThat(run.objects("shop/pgbackrest/backup"))

@@ -86,10 +86,16 @@ class EtcdNodesTest {
             scenario.deleteDisk("etcd-0");
             scenario.awaitCause(
                     "pod etcd-0: the container etcd keeps exiting.*\\n  why: +this member has lost its data");
+            if (isSecure) {
+                scenario.expecting(".*")
+                        .type(Pages.block("day-2-operations", "statefulstack replace")
+                                .replace("cassandra-1", "etcd-0 --yes"));
+                return;
+            }
             String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
                     .strip();
             String commands = Pages.block("day-2-operations", "member remove").replace(" ID", " " + id);
-            scenario.type(isSecure ? commands.replace("http:", "https:").replace(":2380", ":2382") : commands);
+            scenario.type(commands);
             scenario.deleteDisk("etcd-0");
         });
     }

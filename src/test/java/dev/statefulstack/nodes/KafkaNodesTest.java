@@ -270,7 +270,7 @@ class KafkaNodesTest {
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             // The budget still covers the pod that leaves, whose StatefulSet is gone.
             scenario.expecting("the PodDisruptionBudget kafka blocks evictions, although");
-            scenario.updateWithKills("three again", THREE.yaml(), "--verify", "unregister");
+            scenario.updateWithKills("three again", THREE.yaml(), "reassigning", "unregister");
             assertThat(client.insist("brokers", BOOTSTRAP).split(",")).hasSize(3);
             scenario.stage(
                     "all stop at once",

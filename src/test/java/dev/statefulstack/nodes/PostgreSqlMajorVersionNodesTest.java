@@ -48,18 +48,29 @@ class PostgreSqlMajorVersionNodesTest {
                     """);
             awaitAdvice(scenario, "shop-0");
 
-            scenario.stage("the old manifests", () -> scenario.apply(older));
+            scenario.stage("the old manifests", () -> {
+                revert(scenario, older);
+                // doctor reports the failed restore test until one passes.
+                run.succeeds("--test");
+            });
             assertThat(members.atPrimary("postgres", identity)).isEqualTo(before);
 
             scenario.expecting(".*").apply(newer.replicas(3).yaml());
             awaitAdvice(scenario, "shop-2");
             scenario.stage(
                     "the old image for the new member",
-                    () -> scenario.apply(newer.replicas(3).image(image).yaml()));
+                    () -> revert(scenario, newer.replicas(3).image(image).yaml()));
             for (String pod : List.of("shop-0", "shop-1", "shop-2")) {
                 assertThat(members.in(pod, "psql -XAtc '" + identity + "'")).isEqualTo(before);
             }
         }
+    }
+
+    /** As a tool with pruning does. */
+    private static void revert(Scenario scenario, String yaml) {
+        scenario.type(
+                "kubectl -n production apply --prune --prune-allowlist=batch/v1/Job -l app.kubernetes.io/instance=shop -f "
+                        + scenario.file("manifests.yaml", yaml));
     }
 
     private static void awaitAdvice(Scenario scenario, String pod) {

@@ -130,6 +130,7 @@ class PostgreSqlNodesTest {
             // A single member needs no phases.
             scenario.createSecrets(open.secure().yaml());
             scenario.expecting(".*").stage("the stack is secure", () -> {
+                scenario.type("kubectl -n production delete jobs --all");
                 scenario.apply(open.secure().yaml());
                 scenario.type("kubectl -n production wait --for=condition=Complete --timeout=10m jobs --all");
             });

@@ -33,7 +33,8 @@ class PlanTest {
 
     @Test
     void anExternalServiceNeedsItsExposure() {
-        ServicePlan.ExternalExposure outside = new ServicePlan.ExternalExposure("zk-0", 31090, false, new TreeMap<>());
+        ServicePlan.ExternalExposure outside =
+                new ServicePlan.ExternalExposure("zk-0", 31090, false, new TreeMap<>(), List.of(), null);
         assertThat(ServicePlan.external("zk-0", PodRole.ALL, PORTS.get(0), outside)
                         .external())
                 .isEqualTo(outside);

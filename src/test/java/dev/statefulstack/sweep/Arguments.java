@@ -69,7 +69,7 @@ final class Arguments {
     private static String kind(String word) {
         return word.replaceFirst("\\..*", "")
                 .replaceFirst("ies$", "y")
-                .replaceFirst("s$", "")
+                .replaceFirst("(?<=ss)es$|s$", "")
                 .replace("pvc", "persistentvolumeclaim");
     }
 

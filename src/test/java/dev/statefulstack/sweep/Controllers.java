@@ -17,6 +17,8 @@ record Controllers(Store store, Servers servers) {
 
     /** Lets everything make one step. */
     void tick() {
+        new Volumes(store).collect();
+        servers.brokers.tick();
         store.all("pod").forEach(pod -> setReady(pod, !servers.down.contains(name(pod))));
         store.all("statefulset").forEach(this::reconcileSet);
         store.all("deployment").forEach(this::reconcileDeployment);
@@ -69,12 +71,14 @@ record Controllers(Store store, Servers servers) {
         podsOf(set).stream()
                 .filter(pod -> !wanted.contains(name(pod)))
                 .forEach(pod -> store.objects.remove(Store.key(pod)));
-        wanted.stream().filter(pod -> !store.objects.containsKey("pod/" + pod)).forEach(pod -> start(set, pod));
+        wanted.stream()
+                .filter(pod -> !store.objects.containsKey("pod/" + pod) && !new Volumes(store).blocks(pod))
+                .forEach(pod -> start(set, pod));
         for (int i = wanted.size() - 1;
                 i >= 0 && !text(set, "/spec/updateStrategy/type").equals("OnDelete");
                 i--) {
             ObjectNode pod = store.objects.get("pod/" + wanted.get(i));
-            if (!hasRevision(pod, revision)) {
+            if (pod != null && !hasRevision(pod, revision)) {
                 pod = start(set, wanted.get(i));
             }
             if (!isReady(pod)) {
@@ -121,7 +125,7 @@ record Controllers(Store store, Servers servers) {
                     ((ObjectNode) template).deepCopy().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
             pvc.withObject("/metadata").put("name", name(template) + "-" + name);
             if (!store.objects.containsKey(Store.key(pvc))) {
-                store.create(pvc);
+                new Volumes(store).provision(pvc);
             }
         }
         ObjectNode pod = ((ObjectNode) workload.at("/spec/template"))

@@ -160,6 +160,21 @@ class FaultSweepTest {
                         switchover("switchover by deletion", CACHE.yaml(), ""),
                         restart("restart with a switchover", DB.yaml()),
                         restart("restart of racks", RING.racks("a", "b", "c").yaml()),
+                        Procedure.replace("data moves: the primary", DB.yaml(), "db-1"),
+                        Procedure.replace("data moves: an etcd member", ETCD.yaml(), "etcd-2"),
+                        Procedure.replace("data moves: a Kafka voter", KAFKA.yaml(), "kafka-1"),
+                        apply(
+                                "data moves: another class",
+                                DB.replicas(2).yaml(),
+                                DB.replicas(2).storage("5Gi", "fast").yaml()),
+                        apply(
+                                "data moves: more brokers",
+                                KAFKA.yaml(),
+                                KAFKA.moreBrokers(1).yaml()),
+                        apply(
+                                "data moves: another factor",
+                                KAFKA.topic("logs", 1, 1).yaml(),
+                                KAFKA.topic("logs", 1, 3).yaml()),
                         backups("backup", SAVED.yaml(), Backups::take),
                         backups("restore test", SAVED.yaml(), Backups::test))
                 .filter(procedure -> procedure.name().matches(System.getProperty("sweep.only", ".*")));

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -92,6 +93,11 @@ final class Leaders {
         @Override
         public Handover handover() {
             return real.handover();
+        }
+
+        @Override
+        public Rebuild rebuild() {
+            return real.rebuild();
         }
 
         @Override

@@ -3,10 +3,13 @@ package dev.statefulstack.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.StackSystems;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.apply.Options;
+import dev.statefulstack.internal.ops.apply.Replace;
 import dev.statefulstack.internal.ops.apply.RollingRestart;
 import dev.statefulstack.internal.ops.apply.Rotate;
 import dev.statefulstack.internal.ops.apply.Switchover;
@@ -24,6 +27,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -35,7 +39,7 @@ import java.util.function.Function;
  */
 record Procedure(String name, String before, Command command) {
     /** The user permits everything but a repair. */
-    private static final Options YES =
+    static final Options YES =
             new Options(Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false);
 
     /** Returns whether it has succeeded, or throws as the real command does. */
@@ -54,7 +58,9 @@ record Procedure(String name, String before, Command command) {
     static Procedure apply(String name, String before, Snapshot manifests, String... risks) {
         Options options = new Options(YES.timeout(), true, true, List.of(), List.of(risks), false, false, false);
         return new Procedure(name, before, (cluster, user, out) -> {
-            new Apply(cluster, Systems.changes(), Servers.DIAGNOSTICS, options, user, out).run(manifests);
+            List<SystemComparison> systems = new ArrayList<>(Systems.changes());
+            systems.add(0, new StackSystems(Leaders.SYSTEMS));
+            new Apply(cluster, systems, Servers.DIAGNOSTICS, options, user, out).run(manifests);
             return true;
         });
     }
@@ -88,6 +94,20 @@ record Procedure(String name, String before, Command command) {
         });
     }
 
+    static Procedure replace(String name, String yaml, String pod, String... risks) {
+        Options options = new Options(YES.timeout(), true, false, List.of(), List.of(risks), false, false, false);
+        return new Procedure(name, yaml, (cluster, user, out) -> {
+            LiveStack stack = stack(cluster);
+            // Each run is another replacement, so the user first looks whether one is left to do.
+            if (!cluster.kube()
+                    .get("shop", "persistentvolume/pv-data-" + pod, "configmap/statefulstack-replace-" + stack.name())
+                    .isEmpty()) {
+                Replace.run(cluster, stack, pod, Servers.DIAGNOSTICS, options, user, out);
+            }
+            return true;
+        });
+    }
+
     private static boolean hasMoved(Cluster cluster) {
         return Roles.ask(cluster.kube(), stack(cluster), Kube.QUICK)
                 .leader()
@@ -110,6 +130,7 @@ record Procedure(String name, String before, Command command) {
     /** Returns a cluster that runs the former manifests, and has the keys of the backup store. */
     SimulatedCluster start() {
         SimulatedCluster cluster = new SimulatedCluster();
+        Store.parse(Volumes.CLASSES).forEach(cluster.store::create);
         if (!before.isEmpty()) {
             cluster.store.create(Store.parse(
                             "{apiVersion: v1, kind: Secret, metadata: {name: s3}, data: {access-key-id: YQ==, secret-access-key: Yg==}}")

@@ -62,11 +62,14 @@ final class Servers {
 
     final Leaders leaders = new Leaders();
 
+    final Brokers brokers;
+
     private final Store store;
     private final List<String> catalog = new ArrayList<>();
 
     Servers(Store store) {
         this.store = store;
+        brokers = new Brokers(store);
     }
 
     Servers copy(Store other) {
@@ -148,6 +151,10 @@ final class Servers {
         if (ofLeader != null) {
             return ofLeader;
         }
+        String ofBrokers = brokers.exec(command, input);
+        if (ofBrokers != null) {
+            return SimulatedCluster.ok(ofBrokers);
+        }
         if (command.startsWith("cat ")) {
             return SimulatedCluster.ok(file(pod, command.substring("cat ".length())));
         }
@@ -174,13 +181,19 @@ final class Servers {
     private String answer(String pod, String command) {
         if (command.contains("member list")) {
             return IntStream.range(0, 9)
-                    .filter(i -> store.objects.containsKey("pod/etcd-" + i)
-                            ? !has("member remove id" + i)
-                            : has("member add etcd-" + i))
-                    .mapToObj(i ->
-                            "id%d, started, etcd-%1$d, http://etcd-%1$d.etcd-headless.shop.svc.cluster.local:2380\n"
-                                    .formatted(i))
+                    .filter(i -> has("member add etcd-" + i)
+                            || ((store.objects.containsKey("pod/etcd-" + i) || new Volumes(store).blocks("etcd-" + i))
+                                    && !has("member remove id" + i)))
+                    .mapToObj(i -> "id%d, started, %s, http://etcd-%1$d.etcd-headless.shop.svc.cluster.local:2380\n"
+                            .formatted(
+                                    i,
+                                    has("member add etcd-" + i) && !store.objects.containsKey("pod/etcd-" + i)
+                                            ? ""
+                                            : "etcd-" + i))
                     .collect(Collectors.joining());
+        }
+        if (command.contains("du -sk")) {
+            return (3 << 20) + "\t/data";
         }
         if (command.endsWith("netstats")) {
             return left.contains(pod) ? "Mode: DECOMMISSIONED" : "Mode: NORMAL";

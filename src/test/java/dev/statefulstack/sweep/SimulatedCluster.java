@@ -102,6 +102,8 @@ final class SimulatedCluster implements Kube, Timer {
             return String.join("\n", object.path("data").propertyNames());
         } else if (format.contains("capacity.storage")) {
             return text(object, "/status/capacity/storage");
+        } else if (format.contains("metadata.uid")) {
+            return text(object, "/metadata/uid");
         } else if (format.contains("creationTimestamp")) {
             return text(object, "/metadata/creationTimestamp");
         }
@@ -209,6 +211,7 @@ final class SimulatedCluster implements Kube, Timer {
                 default -> throw new AssertionError("kubectl " + call.verb + " is not simulated");
             }
             result = replace(now);
+            new Volumes(store).collect();
         }
         return result;
     }
@@ -217,7 +220,12 @@ final class SimulatedCluster implements Kube, Timer {
         for (String key : call.keys(store)) {
             if (store.objects.containsKey(key)) {
                 witness.deletes(store.objects.get(key));
-                store.objects.remove(key);
+                if (key.startsWith("persistentvolumeclaim/")) {
+                    store.objects.get(key).withObject("/metadata").put("deletionTimestamp", store.time());
+                } else {
+                    store.objects.remove(key);
+                }
+                new Volumes(store).collect();
             } else if (call.option("--ignore-not-found").isEmpty()) {
                 return notFound(key);
             }

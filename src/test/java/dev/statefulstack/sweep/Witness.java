@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Witness {
     /** What commands keep for themselves: the lock, the journal, and Jobs with their own names. */
     private static final Pattern OWN = Pattern.compile(
-            ".*/statefulstack-(apply|restart).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
+            ".*/statefulstack-(apply|restart|replace|rebalance).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
 
     /** The keys of the objects that commands have deleted, apart from their own. */
     final Set<String> deleted = new TreeSet<>();
@@ -49,6 +49,9 @@ final class Witness {
 
     void writes(ObjectNode stored, ObjectNode now) {
         ObjectNode old = stored == null ? orphaned.remove(Store.key(now)) : stored;
+        if (Volumes.policy(now).equals("Delete") && !isAvailable(Volumes.pod(text(now, "/spec/claimRef/name")))) {
+            unsafe.add("releasing " + name(now) + " before its member has caught up");
+        }
         // A full stop is approved, and has no quorum to keep.
         if (old == null
                 || !text(now, "/kind").equals("StatefulSet")
@@ -61,7 +64,7 @@ final class Witness {
         if (!leaving.isEmpty()
                 || !text(old, "/spec/template/spec/containers/0/image")
                         .equals(text(now, "/spec/template/spec/containers/0/image"))) {
-            preparations.putIfAbsent("before the change of " + Store.key(now), servers.done.toString());
+            preparations.putIfAbsent("before the change of " + Store.key(now), servers.done + " " + servers.brokers);
         }
         if (rolls && !text(now, "/spec/updateStrategy/type").equals("OnDelete")) {
             disrupts(old, Controllers.pods(old), leaving, "the new template of " + name(now));
@@ -82,7 +85,11 @@ final class Witness {
             servers.leaders.deleted(name(object), Controllers.isReady(object));
         } else if (key.startsWith("persistentvolumeclaim/")) {
             preparations.putIfAbsent("before the deletion of " + key, servers.done.toString());
-            if (!members(object).stream().allMatch(this::isAvailable)) {
+            String owner = Volumes.pod(name(object));
+            if (members(object).contains(owner) && !new Volumes(store).isRetained(object)) {
+                unsafe.add("deleting " + key + " of a member, with its PersistentVolume");
+            }
+            if (!members(object).stream().allMatch(pod -> pod.equals(owner) || isAvailable(pod))) {
                 unsafe.add("deleting " + key + " while a member is unavailable");
             }
         }
@@ -91,7 +98,13 @@ final class Witness {
     void runs(ObjectNode pod, String command) {
         String leaving = Servers.disrupted(name(pod), command);
         if (leaving != null) {
-            disrupts(pod, List.of(name(pod)), List.of(leaving), command);
+            disrupts(
+                    pod,
+                    List.of(name(pod)),
+                    members(pod).stream()
+                            .filter(each -> each.equals(leaving) || new Volumes(store).blocks(each))
+                            .toList(),
+                    command);
         }
     }
 
@@ -124,6 +137,7 @@ final class Witness {
     Map<String, String> state() {
         Map<String, String> state = new TreeMap<>(preparations);
         state.put("commands", servers.done.toString());
+        state.put("partitions", servers.brokers.toString());
         // A second switchover or restart moves it again.
         state.put("the leader has moved by command", String.valueOf(servers.leaders.moves.contains("by command")));
         state.put(
@@ -132,7 +146,7 @@ final class Witness {
                         .anyMatch(pod -> servers.secretsOf(pod).containsValue(servers.password))));
         store.objects.forEach((key, object) -> {
             // A Lease that a killed run leaves expires, and a finished Job from a CronJob is history.
-            boolean isJournal = key.matches(".*/statefulstack-(apply|restart)-.*");
+            boolean isJournal = key.matches(".*/statefulstack-(apply|restart|replace|rebalance)-.*");
             boolean isHistory =
                     key.startsWith("job/") && object.path("metadata").has("ownerReferences");
             if (isJournal || !(OWN.matcher(key).matches() || isHistory)) {
@@ -165,7 +179,9 @@ final class Witness {
                         + servers.secretsOf(object).equals(servers.loaded.get(name))
                         + ", spec " + object.path("spec").hashCode();
             case "Job" -> "running: " + Controllers.isRunning(object);
-            case "PersistentVolumeClaim" -> text(object, "/status/capacity/storage");
+            case "PersistentVolumeClaim" ->
+                text(object, "/status/capacity/storage") + object.path("spec") + object.at("/metadata/finalizers");
+            case "PersistentVolume" -> Volumes.policy(object);
             default ->
                 "replicas " + text(object, "/spec/replicas") + ", manifest "
                         + object.at("/metadata/annotations")

@@ -72,6 +72,9 @@ final class ApplyCommand implements Callable<Integer> {
     private boolean details;
 
     @Mixin
+    private final ThrottleOption throttle = new ThrottleOption();
+
+    @Mixin
     private final ProcedureOptions procedure = new ProcedureOptions();
 
     @Mixin
@@ -81,7 +84,9 @@ final class ApplyCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "apply", () -> {
-            Options options = procedure.with(deleteData, endRollback, done, acceptedRisks);
+            Options options = procedure
+                    .with(deleteData, endRollback, done, acceptedRisks)
+                    .withThrottle(throttle.bytesPerSecond());
             Snapshot manifests = input.manifests(commands.err);
             Cluster cluster = input.cluster(commands.err);
             new Apply(

@@ -47,6 +47,8 @@ public final class Commands {
             ApplyCommand.class,
             SwitchoverCommand.class,
             RestartCommand.class,
+            ReplaceCommand.class,
+            RebalanceCommand.class,
             SecretsCommand.class,
             BackupsCommand.class,
             StatusCommand.class,

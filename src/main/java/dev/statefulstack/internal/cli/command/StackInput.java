@@ -19,7 +19,11 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments of a command that works on running stacks: {@code [NAME] [MANIFESTS]}, the namespace and the context. */
 final class StackInput {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The stack's name.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "The stack's name; for replace, the pod's.")
     private @Nullable String name;
 
     @Option(
@@ -60,8 +64,32 @@ final class StackInput {
         return new Named(found.cluster(), found.stacks().get(0));
     }
 
+    String name() {
+        return name == null ? "" : name;
+    }
+
+    /** Finds the stack in which NAME is a member's pod. */
+    Named ofPod(PrintStream err) throws Problem {
+        Found found = find(err, false);
+        List<LiveStack> stacks = found.stacks().stream()
+                .filter(stack -> stack.member(name()).isPresent())
+                .toList();
+        if (stacks.size() != 1) {
+            throw new UnusableInputException((!hasName()
+                            ? "no pod was named"
+                            : (stacks.isEmpty() ? "no running stack has" : "several stacks have") + " a pod '" + name
+                                    + "'")
+                    + "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists");
+        }
+        return new Named(found.cluster(), stacks.get(0));
+    }
+
     /** Finds the stack that NAME selects, or else all of the manifests, or else all in the namespace. */
     Found all(PrintStream err) throws Problem {
+        return find(err, hasName());
+    }
+
+    private Found find(PrintStream err, boolean isByName) throws Problem {
         if (name != null && !hasName()) {
             input.name(name);
         }
@@ -70,14 +98,15 @@ final class StackInput {
         if (!input.isGiven()) {
             Cluster cluster = input.clusterWithoutManifests(err);
             List<LiveStack> live = LiveStacks.read(cluster.kube(), chosen, systems);
-            return new Found(cluster, select(live, LiveStacks.describe(chosen)), List.of());
+            return new Found(cluster, select(live, isByName, LiveStacks.describe(chosen)), List.of());
         }
         List<LiveStack> declared = LiveStacks.in(input.manifests(err).documents(), systems).stream()
                 .filter(stack -> chosen.isEmpty()
                         || stack.namespace().isEmpty()
                         || stack.namespace().equals(chosen))
                 .toList();
-        List<LiveStack> wanted = select(declared, "the manifests" + (chosen.isEmpty() ? "" : " for " + chosen));
+        List<LiveStack> wanted =
+                select(declared, isByName, "the manifests" + (chosen.isEmpty() ? "" : " for " + chosen));
         Found found = new Found(input.clusterToChange(err), new ArrayList<>(), new ArrayList<>());
         Map<String, List<LiveStack>> byNamespace = new HashMap<>();
         for (LiveStack stack : wanted) {
@@ -94,8 +123,8 @@ final class StackInput {
         return found;
     }
 
-    private List<LiveStack> select(List<LiveStack> stacks, String where) {
-        if (name != null && hasName()) {
+    private List<LiveStack> select(List<LiveStack> stacks, boolean isByName, String where) {
+        if (name != null && isByName) {
             return List.of(LiveStacks.named(name, stacks, where));
         }
         if (stacks.isEmpty()) {

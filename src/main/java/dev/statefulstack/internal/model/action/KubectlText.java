@@ -19,7 +19,7 @@ public final class KubectlText {
             Pattern.compile("\\bkubectl(?= (-n|create|describe|edit|get|patch|rollout) )");
 
     private static final Pattern OWN_COMMAND =
-            Pattern.compile("\\bstatefulstack (status|shell|doctor)( \\S+)? -n \\S+");
+            Pattern.compile("\\bstatefulstack (status|shell|doctor|replace)( \\S+)? -n \\S+");
 
     private KubectlText() {}
 

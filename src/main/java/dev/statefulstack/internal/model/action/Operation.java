@@ -2,8 +2,10 @@ package dev.statefulstack.internal.model.action;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What an {@link Action} does. {@link ShellLine} prints each kind for {@code plan}, and {@code apply} runs it. */
 @Internal
@@ -121,6 +123,19 @@ public sealed interface Operation {
 
     /** Creates a Job that is not among the manifests, waits until it has completed, and deletes it. */
     record RunJob(Document job) implements Operation {}
+
+    /**
+     * A system's own procedure. It checks the system's health itself, and continues after an interruption.
+     *
+     * @param command the arguments of {@code statefulstack} that run it, the verb first
+     */
+    record Routine(List<String> command, Consumer<Console> body) implements Operation {}
+
+    /** Checks that {@link MoveVolumes} will work, while the former StatefulSet still runs. */
+    record CheckVolumes(Workload set) implements Operation {}
+
+    /** Rebuilds each member whose PVCs differ from the StatefulSet's templates. It checks the system's health itself. */
+    record MoveVolumes(Workload set) implements Operation {}
 
     record Sleep(int seconds) implements Operation {}
 

@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Prints an action as a line that a person can paste into a shell.
@@ -77,10 +78,23 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
             return "(echo "
                     + KubectlText.word(
                             "only statefulstack apply runs job/" + run.job().name()) + "; false)";
+        } else if (operation instanceof Operation.Routine routine) {
+            return statefulstack(namespace, routine.command());
+        } else if (operation instanceof Operation.CheckVolumes) {
+            return kubectl("", List.of("get", "storageclasses"));
+        } else if (operation instanceof Operation.MoveVolumes move) {
+            return move.set().pods().stream()
+                    .map(pod -> statefulstack(namespace, List.of("replace", pod, "--delete-data")))
+                    .collect(Collectors.joining(" && "));
         } else if (operation instanceof Operation.Sleep sleep) {
             return "sleep " + sleep.seconds();
         }
         return ((Operation.Text) operation).line();
+    }
+
+    private String statefulstack(String namespace, List<String> arguments) {
+        return KubectlText.statefulstack(namespace, arguments.toArray(String[]::new)) + " --yes"
+                + (context.isEmpty() ? "" : " --context " + KubectlText.word(context));
     }
 
     private String value(Operation.SecretKey value, String namespace) {

@@ -1,8 +1,10 @@
 package dev.statefulstack.internal.model.health;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,21 @@ public interface Administration {
 
     /** Returns how to move the leader; null if the system has no command for that. */
     default @Nullable Handover handover() {
+        return null;
+    }
+
+    /** Returns how a member is rebuilt from the others. */
+    default Rebuild rebuild() {
+        return new Rebuild() {};
+    }
+
+    /**
+     * Returns the procedure that spreads the data over the members; null if the system has none.
+     *
+     * @param leaving the pods that must end up without data
+     * @param factors new replication factors by name. If there are any, nothing moves for balance alone
+     */
+    default @Nullable Action rebalance(List<Workload> sets, List<String> leaving, Map<String, Integer> factors) {
         return null;
     }
 

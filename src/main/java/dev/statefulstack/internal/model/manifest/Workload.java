@@ -268,4 +268,11 @@ public record Workload(Document document, MapNode template) {
                         .containsAll((labels.containsKey(Labels.STATE) ? selector : Labels.withoutState(selector))
                                 .entrySet());
     }
+
+    /** Returns the names of a pod's PVCs, in the order of {@link #claimTemplates}. */
+    public List<String> claimsOf(String pod) {
+        return claimTemplates().stream()
+                .map(claim -> Nodes.text(claim, "metadata", "name") + "-" + pod)
+                .toList();
+    }
 }

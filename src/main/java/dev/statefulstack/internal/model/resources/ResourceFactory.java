@@ -57,6 +57,9 @@ public final class ResourceFactory {
         Services services = new Services(this, plan);
         for (ServicePlan access : plan.parts().services()) {
             resources.add(services.build(access));
+            if (access.external() != null && access.external().route() != null) {
+                resources.add(services.route(access, access.external().route()));
+            }
         }
         Workloads workloads = new Workloads(this, plan);
         for (Group group : plan.groups()) {

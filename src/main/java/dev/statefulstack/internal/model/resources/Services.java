@@ -4,15 +4,18 @@ import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.ServicePlan;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Builds the Services. */
+/** Builds the Services, and their routes. */
 final class Services {
     private final ResourceFactory factory;
     private final Plan plan;
@@ -60,6 +63,35 @@ final class Services {
         return service;
     }
 
+    /** Spells out the CRD's defaults, so that the stored object equals the manifest. Source: kubernetes-sigs/gateway-api 1.5.1. */
+    GenericKubernetesResource route(ServicePlan access, ServicePlan.Route route) {
+        Map<String, Object> parent = reference(
+                "gateway.networking.k8s.io", "Gateway", route.gateway().name());
+        parent.put("namespace", route.gateway().namespace());
+        parent.put("port", route.gateway().port());
+        Map<String, Object> backend = reference("", "Service", access.name());
+        backend.put("port", access.ports().get(0).number());
+        backend.put("weight", 1);
+        Map<String, Object> spec = new LinkedHashMap<>();
+        spec.put("parentRefs", List.of(parent));
+        spec.put("hostnames", List.of(route.host()));
+        spec.put("rules", List.of(Collections.singletonMap("backendRefs", List.of(backend))));
+        GenericKubernetesResource resource = new GenericKubernetesResource();
+        resource.setApiVersion(ServicePlan.Route.API_VERSION);
+        resource.setKind(ServicePlan.Route.KIND);
+        resource.setMetadata(factory.metadata(access.name(), access.role()));
+        resource.setAdditionalProperty("spec", spec);
+        return resource;
+    }
+
+    private static Map<String, Object> reference(String group, String kind, String name) {
+        Map<String, Object> reference = new LinkedHashMap<>();
+        reference.put("group", group);
+        reference.put("kind", kind);
+        reference.put("name", name);
+        return reference;
+    }
+
     /** Headless Services keep one address per pod: members count them, and compare them with {@code status.podIP}. */
     private void ipFamilies(ServiceSpec spec, ServicePlan access) {
         if (access.isIpv6Only()) {
@@ -71,8 +103,12 @@ final class Services {
 
     private static void open(Service service, ServicePlan.ExternalExposure outside) {
         ServiceSpec spec = service.getSpec();
-        spec.setType(outside.nodePort() == null ? "LoadBalancer" : "NodePort");
-        spec.setExternalTrafficPolicy(outside.keepsClientAddress() ? "Local" : "Cluster");
+        if (outside.route() == null) {
+            spec.setType(outside.nodePort() == null ? "LoadBalancer" : "NodePort");
+            spec.setExternalTrafficPolicy(outside.keepsClientAddress() ? "Local" : "Cluster");
+        } else {
+            spec.setType("ClusterIP");
+        }
         spec.setLoadBalancerSourceRanges(new ArrayList<>(outside.sourceRanges()));
         if (outside.member() != null) {
             // The StatefulSet controller puts each pod's own name into this label.

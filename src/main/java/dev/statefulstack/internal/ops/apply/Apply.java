@@ -118,7 +118,7 @@ public final class Apply {
             boolean hasNewSecrets = !secrets.in(State.MISSING).isEmpty();
             certificates.around(session, () -> {
                 if (!proposal.isEmpty() || hasNewSecrets) {
-                    new Execution(proposal, session).run(hasNewSecrets);
+                    new Execution(proposal, session, systems).run(hasNewSecrets);
                 }
             });
             log.heading("applied");

@@ -166,7 +166,10 @@ final class Disruptions {
         Set<String> commanded = new HashSet<>();
         for (Action action : step.actions()) {
             Document object = action.target();
-            if (object == null || !object.kind().equals("StatefulSet") || action.impact() == Action.Impact.NONE) {
+            if (object == null
+                    || !object.kind().equals("StatefulSet")
+                    || action.impact() == Action.Impact.NONE
+                    || action.operation() instanceof Operation.MoveVolumes) {
                 continue;
             }
             if (action.impact() == Action.Impact.DISRUPTS) {

@@ -2,21 +2,28 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.PlanText;
+import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.Step;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Runs the steps of a proposal in order, and saves its position before each action. */
 final class Execution {
     private final Proposal proposal;
+    private final Session session;
+    private final List<SystemComparison> systems;
     private final Schedule schedule;
     private final Target target;
     private final Options options;
@@ -27,7 +34,9 @@ final class Execution {
     private final HealthGate gate;
     private final Disruptions disruptions;
 
-    Execution(Proposal proposal, Session session) {
+    Execution(Proposal proposal, Session session, List<SystemComparison> systems) {
+        this.session = session;
+        this.systems = systems;
         this.proposal = proposal;
         options = session.options;
         lock = session.lock;
@@ -126,17 +135,34 @@ final class Execution {
                 if (guard != null) {
                     gate.pass(guard, Disruptions.deletedPod(actions.get(i)));
                 }
-                save(new Position(index, i));
+                // A change that is refused at once leaves nothing to continue.
+                if (index > 0 || !(actions.get(i).operation() instanceof Operation.CheckVolumes)) {
+                    save(new Position(index, i));
+                }
                 if (index == schedule.firstApply() && i == 0) {
                     runner.apply(schedule.unplanned());
                 }
-                if (PlanText.checksSecrets(step)) {
-                    runner.check(actions.get(i));
-                } else {
-                    runner.run(actions.get(i), step.command(actions.get(i)));
-                }
+                perform(step, actions.get(i));
             }
         });
+    }
+
+    private void perform(Step step, Action action) {
+        if (PlanText.checksSecrets(step)) {
+            runner.check(action);
+        } else if (action.operation() instanceof Operation.Routine routine) {
+            SessionConsole.run(session, action, routine);
+        } else if (action.operation() instanceof Operation.CheckVolumes check) {
+            volumeMove(check.set()).check();
+        } else if (action.operation() instanceof Operation.MoveVolumes move) {
+            volumeMove(move.set()).run();
+        } else {
+            runner.run(action, step.command(action));
+        }
+    }
+
+    private VolumeMove volumeMove(Workload set) {
+        return new VolumeMove(session, set, Objects.requireNonNull(StackSystems.of(set, systems)));
     }
 
     private void pauseIfNeeded(int index, Step step) {

@@ -28,6 +28,8 @@ record Guard(
         ALL,
         /** The same without the members that leave, since a command may have removed them already. */
         STAYING,
+        /** The health checks, without what they say about the whole cluster, since a member or its data is missing. */
+        MEMBERS,
         /** All pods, and those health checks that the servers let in while their credentials change. */
         ROTATING,
         /** Only the pods that stay, since the procedure itself makes the health checks fail. */

@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -78,6 +79,11 @@ final class Journal {
         return data(entry, "remaining").lines().toList();
     }
 
+    /** Returns what data an entry has yet to move, although its manifests are applied. */
+    static List<String> moves(Document entry) {
+        return data(entry, "moves").lines().toList();
+    }
+
     /** Null if the Secret is missing or damaged. */
     static @Nullable Journal load(Kube kube, Target target) {
         for (Document secret : kube.get(target.home(), "secret/" + name(target))) {
@@ -110,6 +116,11 @@ final class Journal {
                 "signature", signature(schedule, position),
                 "remaining", String.join("\n", schedule.titlesFrom(position.step())),
                 "workloads", String.join("\n", target.workloadNames()));
+        // Once the manifests are in the cluster, no new plan shows that the data has yet to follow them.
+        Set<String> moves = schedule.movesFrom(position.step());
+        if (position.step() >= schedule.firstApply() && !moves.isEmpty()) {
+            data.put("moves", String.join("\n", moves));
+        }
         if (!isStored) {
             storeBaseline();
         }

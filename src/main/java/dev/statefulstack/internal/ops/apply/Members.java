@@ -66,6 +66,10 @@ record Members(Workload set, List<String> names, List<Document> pods) {
                         root.with("spec", spec.with("replicas", ScalarNode.integer(names.size()))), ""));
     }
 
+    Members without(String pod) {
+        return new Members(set, names.stream().filter(name -> !name.equals(pod)).toList(), pods);
+    }
+
     /** Whether the pod is one of the StatefulSet's that leave. */
     boolean loses(String pod) {
         return !names.contains(pod) && set.pods().contains(pod);

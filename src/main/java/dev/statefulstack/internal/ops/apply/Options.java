@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.action.Console;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
  * @param acceptedRisks the ids of rules whose verdicts no step resolves
  * @param isRepair whether the change may disrupt an unhealthy system
  * @param skipsHealthChecks whether ready pods count as healthy without an answer from their servers
+ * @param throttle the bytes per second at which a member may copy data
  */
 @Internal
 public record Options(
@@ -22,7 +24,43 @@ public record Options(
         List<String> acceptedRisks,
         boolean isRepair,
         boolean skipsHealthChecks,
-        boolean ignoresGitOps) {
+        boolean ignoresGitOps,
+        long throttle) {
+
+    public Options(
+            Duration timeout,
+            boolean deletesData,
+            boolean endsRollback,
+            List<String> done,
+            List<String> acceptedRisks,
+            boolean isRepair,
+            boolean skipsHealthChecks,
+            boolean ignoresGitOps) {
+        this(
+                timeout,
+                deletesData,
+                endsRollback,
+                done,
+                acceptedRisks,
+                isRepair,
+                skipsHealthChecks,
+                ignoresGitOps,
+                Console.DEFAULT_THROTTLE);
+    }
+
+    public Options withThrottle(long rate) {
+        return new Options(
+                timeout,
+                deletesData,
+                endsRollback,
+                done,
+                acceptedRisks,
+                isRepair,
+                skipsHealthChecks,
+                ignoresGitOps,
+                rate);
+    }
+
     public Options {
         done = List.copyOf(done);
         acceptedRisks = List.copyOf(acceptedRisks);

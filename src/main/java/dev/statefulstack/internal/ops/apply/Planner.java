@@ -5,6 +5,7 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.EnvironmentChange;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.internal.model.action.KubectlText;
@@ -95,6 +96,12 @@ final class Planner {
         Position position = journal.position(entry, schedule);
         if (position == null) {
             checkPruning(journal, entry, answers);
+            List<SystemComparison> former = systems.stream()
+                    .filter(system -> !(system instanceof StackSystems))
+                    .toList();
+            if (former.size() < systems.size()) {
+                return new Planner(cluster, kube, target, former, version).resume(survey, entry, options);
+            }
         }
         if (position == null || isOutdated(survey, journal.baseline(), schedule, position)) {
             return null;

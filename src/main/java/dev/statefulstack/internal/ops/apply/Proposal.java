@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Verdict;
+import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import java.util.List;
@@ -55,6 +56,7 @@ record Proposal(
             GitOps.refuseManaged(survey.managedObjects());
         }
         checkDone(options);
+        checkDroppedMoves(options);
         List<String> risks = change.of(List.of(Effect.AT_RISK)).stream()
                 .filter(verdict -> !verdict.remedy().removesRisk())
                 .map(Verdict::id)
@@ -65,6 +67,19 @@ record Proposal(
             throw StoppedException.failed("nothing was changed, because no step removes the risk "
                     + String.join(", ", risks) + "\n  fix: change the manifests as the plan says, or add --accept-risk "
                     + String.join(",", risks));
+        }
+    }
+
+    private void checkDroppedMoves(Options options) {
+        List<String> dropped = superseded.stream()
+                .flatMap(entry -> Journal.moves(entry).stream())
+                .filter(move -> !schedule.movesFrom(0).contains(move))
+                .toList();
+        if (!dropped.isEmpty() && !options.acceptedRisks().contains("unfinished-move")) {
+            throw StoppedException.failed(
+                    "nothing was changed, because an unfinished apply has yet to move "
+                            + Printable.line(String.join(" and ", dropped))
+                            + "\n  fix: finish it with its own manifests. Or add --accept-risk unfinished-move, and later run statefulstack replace or rebalance for the rest");
         }
     }
 

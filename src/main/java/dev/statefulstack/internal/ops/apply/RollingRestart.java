@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
  */
 @Internal
 public final class RollingRestart {
+    /** The note with the UIDs of the pods that ran when the restart began. */
+    private static final String PODS = "pods";
+
     private final RunningStack stack;
     private final Session session;
 
@@ -65,8 +69,8 @@ public final class RollingRestart {
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);
         stack.check(found, options);
-        RestartJournal journal = new RestartJournal(cluster.kube(), found);
-        List<Member> left = among(found, journal.load());
+        Notes journal = Notes.of(cluster.kube(), "restart", found.namespace(), found.name());
+        List<Member> left = among(found, journal.get(PODS).lines().collect(Collectors.toSet()));
         List<Member> pods = left.isEmpty() ? among(found, uids(found.members())) : left;
         if (pods.isEmpty()) {
             throw RunningStack.refusal(found + " has no pod", "run statefulstack doctor -n " + found.namespace());
@@ -84,16 +88,13 @@ public final class RollingRestart {
     }
 
     private static Set<String> uids(List<Member> members) {
-        return members.stream()
-                .map(RestartJournal::uid)
-                .filter(uid -> !uid.isEmpty())
-                .collect(Collectors.toSet());
+        return members.stream().map(Member::uid).filter(uid -> !uid.isEmpty()).collect(Collectors.toSet());
     }
 
     /** Returns the members that have one of these pods: those that are not ready first, then the highest ordinal. */
     private static List<Member> among(LiveStack stack, Set<String> uids) {
         List<Member> members = new ArrayList<>(stack.members());
-        members.removeIf(member -> !uids.contains(RestartJournal.uid(member)));
+        members.removeIf(member -> !uids.contains(member.uid()));
         Collections.reverse(members);
         members.sort(Comparator.comparing(Member::isReady));
         return members;
@@ -123,7 +124,7 @@ public final class RollingRestart {
         out.flush();
     }
 
-    private void execute(RestartJournal journal) {
+    private void execute(Notes journal) {
         stack.check(stack.now(), session.options);
         boolean isSaved = false;
         for (List<Member> left = among(stack.now(), old); !left.isEmpty(); left = among(stack.now(), old)) {
@@ -131,7 +132,7 @@ public final class RollingRestart {
             // A run that the gate has stopped at once leaves nothing to continue.
             if (!isSaved) {
                 session.lock.check();
-                journal.save(old);
+                journal.put(PODS, String.join("\n", new TreeSet<>(old)));
                 isSaved = true;
             }
             replace(next, left);

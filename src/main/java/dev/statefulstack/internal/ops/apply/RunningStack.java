@@ -20,7 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link Switchover} and {@link RollingRestart} share. They work on a live stack, and change no field of its manifests. */
+/** What the commands share that work on a live stack. They change no field of its manifests. */
 record RunningStack(Kube kube, LiveStack found) {
     /** Reads the stack again. */
     LiveStack now() {
@@ -124,11 +124,7 @@ record RunningStack(Kube kube, LiveStack found) {
     }
 
     void run(Session session, List<Action> actions) {
-        ActionRunner runner = session.runner(Redactor::text);
-        for (Action action : actions) {
-            session.lock.check();
-            runner.run(action, line(session.cluster.context(), action));
-        }
+        actions.forEach(session::run);
     }
 
     static String line(String context, Action action) {

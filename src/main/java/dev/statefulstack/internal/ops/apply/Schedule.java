@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -207,6 +208,22 @@ final class Schedule {
             step++;
         }
         return step;
+    }
+
+    /** Returns what data the steps from this one on move. */
+    Set<String> movesFrom(int first) {
+        Set<String> moves = new TreeSet<>();
+        for (Step step : steps.subList(first, steps.size())) {
+            for (Action action : step.actions()) {
+                if (action.operation() instanceof Operation.MoveVolumes
+                        || action.operation() instanceof Operation.Routine) {
+                    moves.add(
+                            (action.operation() instanceof Operation.Routine ? "the partitions of " : "the volumes of ")
+                                    + action.target());
+                }
+            }
+        }
+        return moves;
     }
 
     List<String> titlesFrom(int first) {

@@ -71,6 +71,7 @@ final class ServerHealth {
             for (Fact fact : query.check().facts().apply(answer)) {
                 hasFullVolume |= fact.kind() == Fact.Kind.VOLUME_FULL;
                 if (fact.kind() == Fact.Kind.DEGRADED
+                        && !(scope == Guard.Scope.MEMBERS && fact.pod().equals(Fact.CLUSTER))
                         && sets.stream().noneMatch(members -> members.loses(fact.pod()))) {
                     degraded.add(text(query, fact));
                 } else if (fact.kind() == Fact.Kind.MEMBER_OF) {

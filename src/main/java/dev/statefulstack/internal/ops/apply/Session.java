@@ -1,11 +1,13 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.UUID;
@@ -23,6 +25,7 @@ final class Session {
     final Lock lock;
     final Waiter waiter;
     final HealthGate gate;
+    final ServerHealth servers;
 
     private final Apply.User user;
     private volatile boolean isInterrupted;
@@ -35,6 +38,7 @@ final class Session {
         log = new ProgressLog(out, cluster.timer());
         lock = new Lock(kube, cluster.timer(), holder());
         waiter = new Waiter(kube, cluster.timer(), log, user::diagnose);
+        servers = new ServerHealth(kube, diagnostics);
         gate = new HealthGate(cluster, waiter, log, options, diagnostics);
     }
 
@@ -69,6 +73,12 @@ final class Session {
     /** @param redaction hides secrets in what kubectl and the servers print */
     ActionRunner runner(UnaryOperator<String> redaction) {
         return new ActionRunner(cluster, waiter, log, options.timeout(), redaction);
+    }
+
+    /** Prints and runs an action that is in no plan. */
+    void run(Action action) {
+        lock.check();
+        runner(Redactor::text).run(action, RunningStack.line(cluster.context(), action));
     }
 
     private static String holder() {

@@ -13,6 +13,7 @@ import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.io.PrintStream;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A live cluster, accessed through the user's kubectl. {@code plan} only reads it, and never reads Secrets. */
@@ -152,6 +154,11 @@ public final class Cluster {
             printed.add(read("", words.toArray(String[]::new)));
         }
         Snapshot stored = Snapshot.ofCluster(printed);
+        List<MapNode> routes = formerRoutes(stored, version);
+        if (!routes.isEmpty()) {
+            printed.add(read(YamlWriter.write(routes), "get", "-f", "-", "--ignore-not-found"));
+            stored = Snapshot.ofCluster(printed);
+        }
         Set<String> withPods = new TreeSet<>();
         UnusedConfigMaps.superseded(stored.documents(), version.documents())
                 .forEach(each -> withPods.add(each.namespace()));
@@ -160,6 +167,26 @@ public final class Cluster {
             printed.add(pods(namespace));
         }
         return withPods.isEmpty() ? stored : Snapshot.ofCluster(printed);
+    }
+
+    /** Names the TLSRoutes that the version lacks. Each is named like its Service, and a cluster without the CRD cannot list them. */
+    private static List<MapNode> formerRoutes(Snapshot stored, Snapshot version) {
+        Set<String> kept = version.documents().stream()
+                .filter(each -> each.kind().equals(ServicePlan.Route.KIND))
+                .map(Document::name)
+                .collect(Collectors.toSet());
+        Set<String> stacks = version.documents().stream().map(Document::stack).collect(Collectors.toSet());
+        return stored.documents().stream()
+                .filter(each -> each.kind().equals("Service")
+                        && each.isGenerated()
+                        && stacks.contains(each.stack())
+                        && !kept.contains(each.name()))
+                .filter(each -> each.name().contains("-external-")
+                        && Nodes.text(each.root(), "spec", "type").equals("ClusterIP"))
+                .map(each -> name(each)
+                        .with("apiVersion", ScalarNode.string(ServicePlan.Route.API_VERSION))
+                        .with("kind", ScalarNode.string(ServicePlan.Route.KIND)))
+                .toList();
     }
 
     /** Reads all pods and their controllers, since any of them may read a ConfigMap. plan also works without the permission. */

@@ -16,6 +16,7 @@ public final class ProgressLog {
     private final Duration start;
     private Duration last;
     private String status = "";
+    private boolean isWaiting;
 
     public ProgressLog(PrintStream out, Timer timer) {
         this.out = out;
@@ -35,16 +36,22 @@ public final class ProgressLog {
 
     /** Prints it only if it differs from the previous status. */
     public synchronized void status(String text) {
+        isWaiting = true;
         if (!text.equals(status)) {
             line(text);
             status = text;
         }
     }
 
+    /** Keeps the heartbeat from repeating the status of a wait that is over. */
+    synchronized void endStatus() {
+        isWaiting = false;
+    }
+
     /** CI systems kill a job that prints nothing. */
     public synchronized void heartbeat() {
         if (timer.hasPassed(SILENCE, last)) {
-            print("  " + (status.isEmpty() ? "still running" : status));
+            print("  " + (status.isEmpty() || !isWaiting ? "still running" : status));
         }
     }
 

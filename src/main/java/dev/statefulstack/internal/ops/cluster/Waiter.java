@@ -57,6 +57,7 @@ public final class Waiter {
                 log.status(poll.status());
             }
             if (poll.isDone()) {
+                log.endStatus();
                 return;
             }
             if (seen.add(poll.status())) {

@@ -96,7 +96,19 @@ final class Copies {
     }
 
     String print(Advice advice, @Nullable Pod pod) {
-        return pod == null ? advice.text() : advice.print(pod.name(), otherCopy(pod));
+        if (pod == null) {
+            return advice.text();
+        }
+        String copy = otherCopy(pod);
+        String command = members.replacement(pod.name());
+        // Without a majority of the members, the recovery has its own commands.
+        boolean isReplaced = !command.isEmpty()
+                && survivors.isEmpty()
+                && advice.destructive().contains("PVC");
+        return (isReplaced
+                        ? new Advice(advice.text(), "As {copy} has the data, you can rebuild it with " + command)
+                        : advice)
+                .print(pod.name(), copy);
     }
 
     /** A ready member on a newer volume is no proof: it may have started a new, empty cluster. */

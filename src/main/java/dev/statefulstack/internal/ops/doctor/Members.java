@@ -67,4 +67,13 @@ record Members(
     static Problem problem(Kind kind, Pod pod, String what, String why, String... next) {
         return new Problem(kind, pod.name(), what, why, KubectlText.call(pod.document(), next));
     }
+
+    /** Returns the command that rebuilds a member after its own checks; empty if this is no stack of a known system. */
+    String replacement(String pod) {
+        return set().document().isGenerated()
+                        && !systems().isEmpty()
+                        && !set().claimTemplates().isEmpty()
+                ? KubectlText.statefulstack(set().namespace(), "replace", pod) + " --delete-data"
+                : "";
+    }
 }

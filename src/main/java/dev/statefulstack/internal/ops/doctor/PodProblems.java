@@ -26,6 +26,9 @@ final class PodProblems {
     private static final Pattern NODE_AFFINITY_CONFLICT =
             Pattern.compile("volume node affinity conflict|PersistentVolume's node affinity");
 
+    /** The kubelet's message for a local volume, and the gRPC code of a CSI driver. */
+    private static final Pattern DISK_GONE = Pattern.compile("does not exist|code = NotFound");
+
     private static final String EVICTIONS = "Evicted|Preempted";
 
     /** 128 plus the number of SIGILL. */
@@ -110,6 +113,13 @@ final class PodProblems {
                     ? problem(Kind.CAUSE, what, StartFailures.why(mounts), "get", "volumeattachments")
                     : holder;
         }
+        if (!volume().isEmpty()
+                && mounts.contains(volume())
+                && DISK_GONE.matcher(mounts).find()
+                && !ifLost("").isEmpty()) {
+            return problem(
+                    Kind.CAUSE, "its containers cannot be created: " + mounts, ifLost(""), "describe", "pv", volume());
+        }
         if (!mounts.isEmpty()) {
             return describe("its containers cannot be created: " + mounts);
         }
@@ -140,10 +150,23 @@ final class PodProblems {
                         what,
                         "its volume is bound to one zone or node, and no node there can run the pod. Add a node there,"
                                 + " or uncordon one. A StorageClass with volumeBindingMode: WaitForFirstConsumer provisions new"
-                                + " volumes where their pods can run",
+                                + " volumes where their pods can run" + ifLost(". "),
                         "describe",
                         "pv",
                         volume);
+    }
+
+    /** Returns a sentence for a member whose peers are ready; otherwise an empty string. */
+    private String ifLost(String separator) {
+        String command = members == null
+                        || members.pods().stream().filter(Pod::isReady).count()
+                                < Math.max(1, members.set().replicas() - 1)
+                ? ""
+                : members.replacement(pod.name());
+        return command.isEmpty()
+                ? ""
+                : separator + "If the disk is lost for good, " + command
+                        + " checks that the other members have its data, and rebuilds it";
     }
 
     /** The first PersistentVolume bound to its PVCs; empty if none is known. */
@@ -204,7 +227,8 @@ final class PodProblems {
                 return problem(
                         Kind.CAUSE,
                         claimed + " is not bound: " + said,
-                        "a pod starts only when all its PVCs are bound to volumes",
+                        "a pod starts only when all its PVCs are bound to volumes"
+                                + (Nodes.text(claim.root(), "status", "phase").equals("Lost") ? ifLost(". ") : ""),
                         "describe",
                         "pvc",
                         name);

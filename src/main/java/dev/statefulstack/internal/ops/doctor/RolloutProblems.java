@@ -4,9 +4,11 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,11 +60,27 @@ final class RolloutProblems {
                     said.isEmpty() ? Kind.NOT_READY : Kind.CAUSE,
                     missing + " of " + Counts.of(members.set().replicas(), "pod") + (missing == 1 ? " is" : " are")
                             + " missing" + (said.isEmpty() ? "" : ": " + said),
-                    StartFailures.why(said),
+                    held(members, said).orElseGet(() -> StartFailures.why(said)),
                     "describe",
                     "statefulset",
                     members.set().name()));
         }
+    }
+
+    /** Explains a PVC that is terminating because {@code replace} holds its member back. */
+    private static Optional<String> held(Members members, String said) {
+        Matcher deleted = DELETED_CLAIM.matcher(said);
+        Document claim = deleted.find()
+                ? members.live().find("PersistentVolumeClaim", members.set().namespace(), deleted.group(1))
+                : null;
+        if (claim == null || !Nodes.contains(claim.root(), Labels.HOLD)) {
+            return Optional.empty();
+        }
+        return members.set().pods().stream()
+                .filter(pod -> members.set().claimsOf(pod).contains(claim.name()))
+                .map(pod -> "a replacement holds the empty member back. If it was interrupted, continue it with "
+                        + members.replacement(pod))
+                .findFirst();
     }
 
     /** Why the controller could not create a pod; empty if that pod exists by now, or the PVC that it waited for is gone. */

@@ -60,6 +60,11 @@ public record LiveStack(
             return reason.isEmpty() ? "not running" : reason;
         }
 
+        /** Empty if the pod does not exist. */
+        public String uid() {
+            return pod == null ? "" : Nodes.text(pod.root(), "metadata", "uid");
+        }
+
         public int restarts() {
             MapNode status = status();
             return status == null ? 0 : Nodes.integer(status, 0, "restartCount");

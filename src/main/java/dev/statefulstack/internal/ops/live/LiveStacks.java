@@ -117,7 +117,7 @@ public final class LiveStacks {
     }
 
     /** After a takeover, the instance is the Helm release, and the stack has the name of the chart's objects. */
-    private static String name(Workload workload) {
+    public static String name(Workload workload) {
         String ofChart = instance(workload) + "-" + system(workload);
         boolean takesOver =
                 Nodes.find(workload.document().root(), "metadata", "annotations", Labels.TAKES_OVER) != null;

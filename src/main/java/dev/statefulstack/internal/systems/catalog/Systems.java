@@ -6,6 +6,7 @@ import dev.statefulstack.cassandra.CassandraImport;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.elasticsearch.Elasticsearch;
 import dev.statefulstack.elasticsearch.ElasticsearchImport;
@@ -137,6 +138,7 @@ public final class Systems {
             changes.add(system.changes());
         }
         changes.add(new ImageCompatibility(List.copyOf(all())));
+        changes.add(new StackSystems(administrations()));
         return changes;
     }
 

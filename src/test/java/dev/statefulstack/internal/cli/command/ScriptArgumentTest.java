@@ -28,13 +28,24 @@ class ScriptArgumentTest {
 
     /** What a command needs besides. */
     private static final Map<String, String> REQUIRED = Map.of(
-            "generate", "--output=@/out",
-            "check", "--output=@/out",
-            "plan", "--live",
-            "shell", "db",
-            "port-forward", "db",
-            "switchover", "db",
-            "restart", "db");
+            "generate",
+            "--output=@/out",
+            "check",
+            "--output=@/out",
+            "plan",
+            "--live",
+            "shell",
+            "db",
+            "port-forward",
+            "db",
+            "switchover",
+            "db",
+            "restart",
+            "db",
+            "replace",
+            "db-0",
+            "rebalance",
+            "db");
 
     @TempDir
     private static Path folder;

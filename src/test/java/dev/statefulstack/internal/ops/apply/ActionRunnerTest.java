@@ -18,6 +18,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.kafka.KafkaStack;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -109,7 +110,11 @@ class ActionRunnerTest {
                 "--verify",
                 ok("Reassignment of partition a-0 is still in progress."),
                 ok("There is no active reassignment of partition a-0, but replica set is 3,1 rather than 0,1."));
-        assertThatThrownBy(() -> run(KAFKA.moreBrokers(1).yaml(), KAFKA.yaml(), "--verify"))
+        UnaryOperator<String> thirdParty = yaml -> yaml.replace("managed-by: statefulstack", "managed-by: us");
+        assertThatThrownBy(() -> run(
+                        thirdParty.apply(KAFKA.moreBrokers(2).yaml()),
+                        thirdParty.apply(KAFKA.moreBrokers(1).yaml()),
+                        "--verify"))
                 .hasMessageContaining("rather than");
         assertThat(cluster.calls).hasSize(2);
     }

@@ -9,6 +9,7 @@ import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,7 +84,10 @@ class ScheduleTest {
 
     @Test
     void aReassignmentResumesWhereItsTemporaryFilesAreWritten() {
-        Plans plan = Plans.between(KAFKA.yaml(), KAFKA.moreBrokers(1).yaml());
+        UnaryOperator<String> thirdParty = yaml -> yaml.replace("managed-by: statefulstack", "managed-by: us");
+        Plans plan = Plans.between(
+                thirdParty.apply(KAFKA.yaml()),
+                thirdParty.apply(KAFKA.moreBrokers(1).yaml()));
         Position verify = new Position(plan.step("--verify"), 0);
         Position apply = new Position(plan.step("apply -f"), 1);
 

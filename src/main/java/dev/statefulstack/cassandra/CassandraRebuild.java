@@ -1,0 +1,84 @@
+package dev.statefulstack.cassandra;
+
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The start script of an empty node replaces its predecessor in the ring. It streams each range from one replica, which may have missed
+ * a write. So a repair runs before, while the old node can still hand over its rows, and afterwards.
+ */
+final class CassandraRebuild implements Rebuild {
+    /** A line of {@code nodetool describecluster}. */
+    private static final Pattern KEYSPACE =
+            Pattern.compile("(\\w+) -> Replication class: (?:Simple|NetworkTopology)Strategy \\{(.*)}");
+
+    private static final Pattern FACTOR = Pattern.compile("([^ ,=]+)=(\\d{1,9})");
+
+    @Override
+    public String obstacle(Workload set, List<Workload> sets) {
+        return Rebuild.withoutCopy(Rebuild.count(sets, each -> true));
+    }
+
+    @Override
+    public List<String> unreplicated(Scene scene) {
+        Console console = scene.console();
+        String answer = console.ask(
+                scene.peer()
+                        .exec(
+                                "sh",
+                                "-c",
+                                "nodetool status && nodetool gossipinfo && nodetool describecluster && echo end"),
+                "(?s)Replication class.*\\nend\\s*$");
+        if (answer.lines().filter(line -> line.startsWith("UN ")).count()
+                        < scene.others().size()
+                || answer.lines().filter(line -> line.matches("[D?][NLJM] .*")).count() > 1) {
+            throw console.failure(
+                    "another node of the ring is not up and normal", "run statefulstack doctor --ask-servers");
+        }
+        if (Pattern.compile("STATUS.*:(removed|LEFT),").matcher(answer).find()) {
+            throw console.failure(
+                    "a node has left the ring in the last three days, so an empty node cannot tell which one it replaces",
+                    "wait until nodetool gossipinfo no longer lists it, or follow 'A disk is lost' on the manual's Cassandra page");
+        }
+        String center = Server.first(scene.member().set()).env(CassandraConfig.DATA_CENTER);
+        return KEYSPACE.matcher(answer)
+                .results()
+                .filter(keyspace -> hasOneReplicaIn(center, keyspace.group(2)))
+                .map(keyspace -> "the keyspace " + keyspace.group(1))
+                .toList();
+    }
+
+    private static boolean hasOneReplicaIn(String center, String replication) {
+        List<MatchResult> factors = FACTOR.matcher(replication)
+                .results()
+                .filter(factor -> !factor.group(2).equals("0"))
+                .toList();
+        return factors.size() == 1
+                && factors.get(0).group(2).equals("1")
+                && (center.isEmpty()
+                        || List.of(center, "replication_factor")
+                                .contains(factors.get(0).group(1)));
+    }
+
+    @Override
+    public void prepare(Scene scene) {
+        if (scene.isUp()) {
+            repair(scene);
+        }
+    }
+
+    @Override
+    public void awaitData(Scene scene) {
+        repair(scene);
+    }
+
+    private static void repair(Scene scene) {
+        scene.console().say("nodetool repair -full in " + scene.member().name());
+        scene.console().ask(scene.member().exec("sh", "-c", "nodetool repair -full && echo end"), "(?m)^end$");
+    }
+}

@@ -1,0 +1,44 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Labels;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells {@code plan} which system a generated StatefulSet runs. Without it, no step uses {@code replace} or {@code rebalance}, as in the
+ * procedures of commit 9945a91a, whose journals must still continue.
+ *
+ * @param byLabel the systems by their name in the labels
+ */
+@Internal
+public record StackSystems(Map<String, Administration> byLabel) implements SystemComparison {
+    /** Returns the system of a stack's members; null for any other StatefulSet. */
+    public static @Nullable Administration of(Workload set, List<SystemComparison> systems) {
+        for (SystemComparison each : systems) {
+            if (each instanceof StackSystems stacks && set.document().isGenerated()) {
+                Administration system =
+                        stacks.byLabel.get(Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME));
+                return system != null && system.isMember(set) ? system : null;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public boolean owns(Workload set) {
+        return false;
+    }
+
+    @Override
+    public @Nullable ScaleContract scaling(StatefulSetPair set, Versions versions) {
+        return null;
+    }
+
+    @Override
+    public void check(Versions versions, Verdicts verdicts) {}
+}

@@ -1,0 +1,114 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.tree.MapNode;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Another StorageClass or smaller volumes. A PVC can change neither, so each member is rebuilt from the others. */
+final class StorageChange {
+    private static final String SOURCE =
+            "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimUpdate";
+
+    private static final Rule MOVED = Rule.warning(
+            "storage-moved",
+            "a PVC cannot change its class or shrink, so each member copies its data from the others to a new volume",
+            SOURCE);
+
+    private static final Rule STAYS = Rule.warning(
+            "storage-not-moved",
+            "a PVC cannot change its class or shrink, so the data stays on the old volumes",
+            SOURCE);
+
+    private StorageChange() {}
+
+    /** Whether the steps give the members new PVCs, so that the old ones need not grow. */
+    static boolean moves(StatefulSetPair set, Versions versions) {
+        return isWanted(set, versions) && obstacle(set, versions).isEmpty();
+    }
+
+    /** A takeover is meant to keep the chart's volumes. */
+    private static boolean isWanted(StatefulSetPair set, Versions versions) {
+        Map<String, MapNode> old = Recreation.claims(set.before());
+        return Recreation.claims(set.after()).entrySet().stream()
+                        .anyMatch(claim -> needsNewVolume(old.get(claim.getKey()), claim.getValue()))
+                && versions.administration(set.before()) != null
+                && versions.administration(set.after()) != null;
+    }
+
+    private static boolean needsNewVolume(@Nullable MapNode old, MapNode now) {
+        if (old == null) {
+            return false;
+        }
+        BigDecimal was = Quantities.parse(Recreation.size(old));
+        BigDecimal is = Quantities.parse(Recreation.size(now));
+        return was != null
+                && is != null
+                && (is.compareTo(was) < 0 || !Recreation.storageClass(old).equals(Recreation.storageClass(now)));
+    }
+
+    private static String obstacle(StatefulSetPair set, Versions versions) {
+        Workload after = set.after();
+        if (after.replicas() == 0) {
+            return "a stopped stack cannot copy its data";
+        }
+        List<Workload> sets = Workload.statefulSetsIn(versions.after().in(after.namespace())).stream()
+                .filter(other ->
+                        other.document().stackId().equals(after.document().stackId())
+                                && versions.administration(other) != null)
+                .toList();
+        return Objects.requireNonNull(versions.administration(after)).rebuild().obstacle(after, sets);
+    }
+
+    static void check(ChangedObject subject, StatefulSetPair set, List<SystemComparison> systems) {
+        if (!isWanted(set, subject.versions())) {
+            return;
+        }
+        Workload after = set.after();
+        Spot spot = set.pair().spot("spec", "volumeClaimTemplates");
+        String obstacle = obstacle(set, subject.versions());
+        if (!obstacle.isEmpty()) {
+            Relocation relocation = systems.stream()
+                    .filter(system -> system.owns(after))
+                    .map(system -> system.relocation(set.before()))
+                    .findFirst()
+                    .orElse(Relocation.UNKNOWN);
+            subject.add(
+                    Effect.AT_RISK,
+                    STAYS,
+                    spot,
+                    "the data cannot move, because " + obstacle,
+                    (after.replicas() == 0
+                                    ? "start the stack first"
+                                    : after.replicas() < 3 ? "add members first" : "apply that first")
+                            + ". Or add a stack with a new name and the new storage, " + relocation.copy()
+                            + ", and then remove this one");
+            return;
+        }
+        List<String> claims = after.pods().stream()
+                .flatMap(pod -> after.claimsOf(pod).stream())
+                .toList();
+        subject.add(
+                Effect.AT_RISK,
+                MOVED,
+                spot,
+                Counts.of(after.replicas(), "member") + " move to new volumes, one at a time",
+                Remedy.steps()
+                        .first(
+                                "Check that the StorageClass exists, that the data fits, and that it is replicated.",
+                                List.of(Actions.of(after, new Operation.CheckVolumes(after))))
+                        .after(
+                                "One at a time, delete " + ScaleChange.shown(claims)
+                                        + ", and rebuild each member from the others.",
+                                List.of(Actions.of(after, new Operation.MoveVolumes(after))
+                                        .deletingData())));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.statefulstack.elasticsearch;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** An empty node joins under a new ID, and the master allocates the missing shard copies again. */
+final class ElasticsearchRebuild implements Rebuild {
+    private static final Pattern ROW = Pattern.compile("(?m)^(\\S+) +(\\d+) +([A-Z]+) *(\\S*)");
+
+    /** One copy of a shard. A relocating one is on its source node. */
+    private record Copy(String index, String shard, String state, String node) {}
+
+    @Override
+    public String obstacle(Workload set, List<Workload> sets) {
+        Server server = ElasticsearchAdministration.server(set);
+        int masters = Rebuild.count(
+                sets, each -> ElasticsearchAdministration.server(each).isMasterEligible());
+        if (server.isMasterEligible() && masters < 3) {
+            return Rebuild.withoutQuorum(masters);
+        }
+        return server.isData()
+                ? Rebuild.withoutCopy(Rebuild.count(
+                        sets, each -> ElasticsearchAdministration.server(each).isData()))
+                : "";
+    }
+
+    @Override
+    public List<String> unreplicated(Scene scene) {
+        List<Copy> copies = copies(scene);
+        Set<String> elsewhere = copies.stream()
+                .filter(copy -> copy.state().matches("STARTED|RELOCATING")
+                        && !copy.node().equals(scene.member().name()))
+                .map(Copy::shard)
+                .collect(Collectors.toSet());
+        return copies.stream()
+                .filter(copy -> !elsewhere.contains(copy.shard()))
+                .map(copy -> "the index " + copy.index())
+                .toList();
+    }
+
+    /** A shard that moves to the member leaves its source node when it arrives. */
+    @Override
+    public void prepare(Scene scene) {
+        awaitData(scene);
+    }
+
+    @Override
+    public void awaitData(Scene scene) {
+        scene.console().await(() -> {
+            List<String> moving = copies(scene).stream()
+                    .filter(copy -> copy.state().matches("INITIALIZING|RELOCATING"))
+                    .map(Copy::shard)
+                    .sorted()
+                    .toList();
+            return moving.isEmpty()
+                    ? ""
+                    : "copying " + Counts.of(moving.size(), "shard") + ", such as " + moving.get(0);
+        });
+    }
+
+    /** The list may be empty, so a second request marks its end. */
+    private static List<Copy> copies(Scene scene) {
+        String complete = "^[^{]*\\{\"cluster_name\"";
+        HealthCheck shards = ElasticsearchDiagnosis.ask(
+                ElasticsearchAdministration.server(scene.peer().set()),
+                List.of("_cat/shards?h=index,shard,state,node", "_cluster/health"),
+                complete,
+                answer -> List.of());
+        return ROW.matcher(scene.console().ask(scene.peer().exec(shards), complete))
+                .results()
+                .map(row -> new Copy(row.group(1), row.group(1) + "/" + row.group(2), row.group(3), row.group(4)))
+                .toList();
+    }
+}

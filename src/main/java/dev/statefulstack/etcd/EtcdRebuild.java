@@ -1,0 +1,45 @@
+package dev.statefulstack.etcd;
+
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
+
+/** etcd rejects an empty member under its former ID, so the member is removed and added again while it has no pod. */
+final class EtcdRebuild implements Rebuild {
+    /** etcd keeps five WAL files of 64 MB, and allocates one ahead. */
+    private static final long WAL_BYTES = 6 * 64_000_000L;
+
+    private static final String SIZE = "\"dbSize\":(\\d{1,18}),";
+
+    @Override
+    public String obstacle(Workload set, List<Workload> sets) {
+        return set.replicas() < 3
+                        || Etcd.setting(Server.first(set), "--initial-cluster-state")
+                                .equals("existing")
+                ? Rebuild.withoutQuorum(set.replicas())
+                : "an empty member joins only after you have applied the stack with .bootstrapped()";
+    }
+
+    /** The image has no du. */
+    @Override
+    public long usedBytes(Scene scene, String path) {
+        Pod member = scene.member();
+        String status = scene.console().ask(member.exec(EtcdHealth.statusCheck(Server.first(member.set()))), SIZE);
+        return WAL_BYTES + Long.parseLong(status.replaceFirst("(?s).*" + SIZE + ".*", "$1"));
+    }
+
+    @Override
+    public boolean isHeld(Workload set) {
+        return true;
+    }
+
+    /** A member that was added and has not started has no name in the list, so a second run removes nothing. */
+    @Override
+    public void whileHeld(Scene scene) {
+        Workload set = scene.member().set();
+        String pod = scene.member().name();
+        scene.console().run(Etcd.removal(set, Server.first(set), scene.peer().name(), pod));
+        Etcd.addition(set, Server.first(set), scene.peer().name(), pod).forEach(scene.console()::run);
+    }
+}

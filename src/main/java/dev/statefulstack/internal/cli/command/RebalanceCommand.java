@@ -1,0 +1,96 @@
+package dev.statefulstack.internal.cli.command;
+
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.ops.apply.Options;
+import dev.statefulstack.internal.ops.apply.Rebalance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code rebalance}: reassigns Kafka's partitions. */
+@Command(
+        name = "rebalance",
+        description = {
+            "Spreads Kafka's partitions evenly over the brokers, with the fewest moves.",
+            "apply does this when you scale. After an interruption, the same command continues."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = Commands.Version.class,
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:all partitions are in place",
+            "1:it was refused, has failed or timed out",
+            "2:the command line is wrong, or the cluster cannot be read",
+            "3:it has paused for an approval"
+        })
+final class RebalanceCommand implements Callable<Integer> {
+    @ParentCommand
+    private @Nullable Commands main;
+
+    @Mixin
+    private final StackInput input = new StackInput();
+
+    @Option(
+            names = "--without",
+            paramLabel = "POD",
+            split = ",",
+            description = "Moves all partitions off these brokers.")
+    private final List<String> leaving = new ArrayList<>();
+
+    @Option(
+            names = "--factor",
+            paramLabel = "TOPIC=N",
+            description = "Changes this topic's replication factor, and moves nothing for balance alone.")
+    private final Map<String, Integer> factors = new TreeMap<>();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask.")
+    private boolean yes;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "For a wait without progress, such as 90s or 6h. Default: ${DEFAULT-VALUE}")
+    private String timeout = "15m";
+
+    @Mixin
+    private final ThrottleOption throttle = new ThrottleOption();
+
+    @Override
+    public Integer call() {
+        Commands commands = Objects.requireNonNull(main);
+        return Terminal.exitCode(commands, "rebalance", () -> {
+            if (factors.values().stream().anyMatch(factor -> factor < 1)) {
+                throw new UnusableInputException(
+                        "--factor: a topic needs at least one replica\n  fix: write it as --factor orders=3");
+            }
+            Options options = new Options(
+                    DisruptionOptions.duration(timeout),
+                    false,
+                    false,
+                    List.of(),
+                    List.of(),
+                    false,
+                    false,
+                    false,
+                    throttle.bytesPerSecond());
+            StackInput.Named named = input.one(commands.err);
+            new Rebalance(named.stack(), leaving, factors)
+                    .run(
+                            named.cluster(),
+                            options,
+                            new Terminal(commands, named.cluster().context(), yes),
+                            commands.out);
+            return 0;
+        });
+    }
+}

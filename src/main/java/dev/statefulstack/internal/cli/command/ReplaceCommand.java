@@ -1,0 +1,78 @@
+package dev.statefulstack.internal.cli.command;
+
+import dev.statefulstack.internal.ops.apply.Options;
+import dev.statefulstack.internal.ops.apply.Replace;
+import dev.statefulstack.internal.systems.catalog.Systems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code replace}: one member gets new volumes. */
+@Command(
+        name = "replace",
+        description = {
+            "Rebuilds one member on a new volume, from the other members.",
+            "NAME is its pod. The other members must be healthy, whatever the flags.",
+            "After an interruption, the same command continues."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = Commands.Version.class,
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:the member has caught up",
+            "1:it was refused, has failed or timed out",
+            "2:the command line is wrong, or the cluster cannot be read",
+            "3:it has paused for an approval or a flag"
+        })
+final class ReplaceCommand implements Callable<Integer> {
+    @ParentCommand
+    private @Nullable Commands main;
+
+    @Mixin
+    private final StackInput input = new StackInput();
+
+    @Option(names = "--delete-data", description = "Confirms that the member's old volumes go. Required.")
+    private boolean deleteData;
+
+    @Option(
+            names = "--accept-risk",
+            paramLabel = "data-lost",
+            description = "Continues although a member that is down has the only copy of some data.")
+    private final List<String> acceptedRisks = new ArrayList<>();
+
+    @Mixin
+    private final DisruptionOptions flags = new DisruptionOptions();
+
+    @Override
+    public Integer call() {
+        Commands commands = Objects.requireNonNull(main);
+        return Terminal.exitCode(commands, "replace", () -> {
+            Options shared = flags.options();
+            Options options = new Options(
+                    shared.timeout(),
+                    deleteData,
+                    false,
+                    List.of(),
+                    acceptedRisks,
+                    shared.isRepair(),
+                    shared.skipsHealthChecks(),
+                    false);
+            StackInput.Named named = input.ofPod(commands.err);
+            Replace.run(
+                    named.cluster(),
+                    named.stack(),
+                    input.name(),
+                    Systems.diagnostics(),
+                    options,
+                    flags.user(commands, named.cluster()),
+                    commands.out);
+            return 0;
+        });
+    }
+}

@@ -1,0 +1,39 @@
+package dev.statefulstack.internal.model.action;
+
+import dev.statefulstack.annotation.Internal;
+import java.util.function.Supplier;
+
+/** What a system can do in a procedure whose commands depend on the servers' answers. A method that fails ends the procedure. */
+@Internal
+public interface Console {
+    /** 50 MiB per second leave more than half of a gigabit link to the clients. */
+    long DEFAULT_THROTTLE = 50L << 20;
+
+    /**
+     * Runs a program that is safe to repeat, and returns its standard output.
+     *
+     * @param complete matches only a whole answer, because kubectl also exits with 0 if a proxy closes its connection
+     */
+    String ask(Operation.Exec program, String complete);
+
+    /** Prints an action, and runs it until it has taken effect. */
+    void run(Action action);
+
+    /** Polls until the status is empty. Each new status counts as progress, and a failed {@link #ask} is repeated. */
+    void await(Supplier<String> status);
+
+    /** Adds a line to the progress. */
+    void say(String line);
+
+    /** Returns the exception that ends the procedure. */
+    RuntimeException failure(String reason, String fix);
+
+    /** Returns what this or an interrupted run has stored; empty for nothing. Anybody who can write ConfigMaps may have changed it. */
+    String recall(String key);
+
+    /** Stores a value in the cluster until the procedure has finished. */
+    void remember(String key, String value);
+
+    /** Returns the bytes per second at which a member may copy data. */
+    long throttle();
+}

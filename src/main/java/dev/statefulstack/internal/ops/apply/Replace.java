@@ -1,0 +1,93 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import java.io.PrintStream;
+import java.util.List;
+
+/** {@code replace}: says what it will delete, asks, takes the lock of {@code apply}, and runs one {@link Replacement}. */
+@Internal
+public final class Replace {
+    private Replace() {}
+
+    /**
+     * Returns when the member has caught up on its new volumes.
+     *
+     * @throws StoppedException otherwise
+     */
+    public static void run(
+            Cluster cluster,
+            LiveStack found,
+            String pod,
+            List<Diagnostics> diagnostics,
+            Options options,
+            Apply.User user,
+            PrintStream out) {
+        LiveStack.Member member = found.member(pod).orElseThrow();
+        check(found, member.set(), options);
+        out.println(cluster.contextLine());
+        RunningStack stack = new RunningStack(cluster.kube(), found);
+        if (Replacement.unfinished(stack).equals(pod)) {
+            out.println("An earlier replacement stopped. This one continues it.");
+        } else if (member.isReady() && !options.isRepair()) {
+            // A broken member may be what blocks a rollout.
+            stack.check(found, options);
+        }
+        out.println(Printable.line("Replacement in " + found + ": if the other members have its data, delete " + pod
+                + " and " + String.join(", ", member.set().claimsOf(pod)) + "."));
+        out.println("It copies the data to a new volume. The old PV stays until it has caught up.");
+        out.flush();
+        if (!options.deletesData()) {
+            throw StoppedException.paused(
+                    "nothing was changed, because this deletes data. To run it, add --delete-data");
+        }
+        if (!user.approves()) {
+            throw StoppedException.paused("nothing was changed. To replace the member, answer yes or add --yes");
+        }
+        Session session = new Session(cluster, diagnostics, options, user, out);
+        session.locked(List.of(found.namespace()), () -> {
+            StoppedException.within(
+                    "stopped: ",
+                    "\nRun the same command to continue.",
+                    () -> new Replacement(session, stack, pod).run());
+            session.log.heading("replaced " + pod);
+        });
+    }
+
+    private static void check(LiveStack found, Workload set, Options options) {
+        Administration system = found.administration();
+        if (system == null) {
+            throw new UnusableInputException(
+                    found
+                            + " is a custom stack, so it is unknown whether other members have the data\n  fix: follow the server's own documentation");
+        }
+        if (options.skipsHealthChecks()) {
+            throw new UnusableInputException(
+                    "--skip-health-checks: only the servers know who has the data\n  fix: get the permission create on pods/exec, and remove the flag");
+        }
+        if (!List.of(RebuildChecks.DATA_LOST).containsAll(options.acceptedRisks())) {
+            throw new UnusableInputException(
+                    "--accept-risk: replace has only one risk\n  fix: write --accept-risk " + RebuildChecks.DATA_LOST);
+        }
+        if (set.claimTemplates().isEmpty()) {
+            throw RunningStack.refusal(
+                    set.document() + " has no PVCs",
+                    "for new pods, run " + KubectlText.statefulstack(found.namespace(), "restart", found.name()));
+        }
+        String obstacle = system.rebuild().obstacle(set, found.sets());
+        if (!obstacle.isEmpty()) {
+            throw RunningStack.refusal(
+                    obstacle,
+                    (set.replicas() < 3 ? "add members" : "apply that")
+                            + " first, or restore a backup into a new stack with .restoredFrom");
+        }
+    }
+}

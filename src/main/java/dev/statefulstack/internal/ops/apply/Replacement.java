@@ -1,0 +1,207 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.Roles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Rebuilds one member on new volumes. The notes name the old PVCs by their UIDs, and the cluster shows the rest: while an old PVC
+ * exists, all checks run again before anything is deleted.
+ */
+final class Replacement {
+    /** The pod on one line, then a line for each old PVC with its UID and its PersistentVolume. */
+    private static final String MEMBER = "member";
+
+    private static final String LOSS = "loss";
+
+    private final Session session;
+    private final RunningStack stack;
+    private final String pod;
+    private final Workload set;
+    private final RebuildChecks checks;
+    private final Console console;
+    private final Rebuild rebuild;
+    private final MemberVolumes volumes;
+
+    /** The PersistentVolume of each old PVC, by the PVC's UID. */
+    private final Map<String, String> old = new TreeMap<>();
+
+    Replacement(Session session, RunningStack stack, String pod) {
+        this.session = session;
+        this.stack = stack;
+        this.pod = pod;
+        checks = new RebuildChecks(session, stack, pod);
+        set = checks.member(stack.now()).set();
+        console = checks.console();
+        rebuild = checks.system().rebuild();
+        volumes = new MemberVolumes(session, set, pod);
+    }
+
+    static Notes notes(RunningStack stack) {
+        return Notes.of(
+                stack.kube(),
+                "replace",
+                stack.found().namespace(),
+                stack.found().name());
+    }
+
+    /** Returns the member whose replacement was interrupted; empty for none. */
+    static String unfinished(RunningStack stack) {
+        return notes(stack)
+                .get(MEMBER)
+                .lines()
+                .findFirst()
+                .filter(name -> stack.found().member(name).isPresent())
+                .orElse("");
+    }
+
+    void run() {
+        load();
+        List<Document> claims = volumes.claims();
+        // New PVCs differ from the templates if the user has reverted to a class that works.
+        if (old.isEmpty() || claims.stream().anyMatch(claim -> isOld(claim) || volumes.differs(claim))) {
+            discard(claims.stream()
+                    .filter(claim -> old.isEmpty() || isOld(claim) || volumes.differs(claim))
+                    .toList());
+        }
+        boolean hasLostData = !console.recall(LOSS).isEmpty();
+        console.say("waiting until " + pod + " has caught up");
+        checks.awaitCaughtUp(hasLostData);
+        old.values().forEach(volume -> volumes.release(volume, hasLostData));
+        session.lock.check();
+        notes(stack).delete();
+    }
+
+    private void load() {
+        String other = unfinished(stack);
+        if (other.equals(pod)) {
+            console.recall(MEMBER)
+                    .lines()
+                    .map(line -> line.split(" ", -1))
+                    .filter(words -> words.length == 2)
+                    .forEach(words -> old.put(words[0], words[1]));
+        } else if (!other.isEmpty()) {
+            throw console.failure(
+                    "the replacement of " + other + " has not finished",
+                    "run " + KubectlText.statefulstack(set.namespace(), "replace", other) + " --delete-data");
+        }
+    }
+
+    private boolean isOld(Document claim) {
+        return old.containsKey(MemberVolumes.uid(claim));
+    }
+
+    private void discard(List<Document> claims) {
+        if (claims.isEmpty()) {
+            throw console.failure(pod + " has no PVC yet", "wait until its StatefulSet has created one");
+        }
+        boolean hasStopped = claims.stream().allMatch(claim -> isOld(claim) && Members.isTerminating(claim))
+                && checks.member(stack.now()).pod() == null;
+        if (!hasStopped) {
+            prepare(claims);
+            stop(claims);
+        }
+        List<Document> held =
+                volumes.claims().stream().filter(MemberVolumes::isHeld).toList();
+        if (!held.isEmpty()) {
+            console.say("holding " + pod + " back until the others have the " + stack.leaderTerm() + "'s log");
+            checks.awaitLeader(leader -> !leader.equals(pod));
+            Rebuild.Scene scene = checks.scene();
+            checks.awaitLog(scene.others().stream().map(Rebuild.Pod::name).toList());
+            if (hasStopped) {
+                checks.checkHealth();
+            }
+            rebuild.whileHeld(scene);
+            held.forEach(volumes::endHold);
+        }
+        console.await(() -> volumes.claims().stream()
+                .filter(this::isOld)
+                .map(claim -> "pvc/" + claim.name() + " is terminating")
+                .findFirst()
+                .orElse(""));
+    }
+
+    private void prepare(List<Document> claims) {
+        if (rebuild.isHeld(set)
+                && claims.stream().anyMatch(claim -> Members.isTerminating(claim) && !MemberVolumes.isHeld(claim))) {
+            throw console.failure(
+                    "a PVC of " + pod + " is terminating already, so the empty member cannot be held back",
+                    "when the pod has started on a new PVC, run this command again");
+        }
+        for (Document claim : claims) {
+            if (isOld(claim) && Members.isTerminating(claim)) {
+                console.say(
+                        "warning: " + claim.name() + " is terminating, and goes with its pod. Its data stays on the PV "
+                                + MemberVolumes.volume(claim));
+            } else if (volumes.differs(claim)) {
+                console.say("the new " + claim.name() + " gets " + MemberVolumes.size(volumes.template(claim))
+                        + " of the class '" + volumes.wantedClass(claim) + "'");
+            }
+        }
+        checks.checkRoom(volumes);
+        checks.checkHealth();
+        // A member that the user cannot replace should not cost a switchover or a repair.
+        boolean losesData = checks.checkCopies();
+        Duration checked = session.cluster.timer().now();
+        boolean hasMoved = handOver();
+        rebuild.prepare(checks.scene());
+        if (hasMoved || session.cluster.timer().hasPassed(Duration.ofMinutes(1), checked)) {
+            checks.checkHealth();
+            losesData = checks.checkCopies();
+        }
+        claims.forEach(claim -> old.put(MemberVolumes.uid(claim), MemberVolumes.volume(claim)));
+        StringBuilder note = new StringBuilder(pod);
+        old.forEach((uid, volume) -> note.append("\n" + uid + " " + volume));
+        console.remember(MEMBER, note.toString());
+        if (losesData) {
+            console.remember(LOSS, "accepted");
+        }
+    }
+
+    /** Moves the leader away if the system can, and returns whether it has. A member that is down must have been failed over. */
+    private boolean handOver() {
+        if (stack.leaderTerm().isEmpty()) {
+            return false;
+        }
+        LiveStack now = stack.now();
+        Roles roles = checks.awaitLeader(leader -> checks.member(now).isReady() || !leader.equals(pod));
+        Switchover switchover = Switchover.of(stack).orElse(null);
+        if (switchover == null || !roles.leaders().contains(pod)) {
+            return false;
+        }
+        String successor = switchover
+                .successor(now, roles, "")
+                .orElseThrow(() -> console.failure(
+                        "no other member is ready and following " + pod,
+                        "run " + KubectlText.statefulstack(now.namespace(), "status", now.name())));
+        switchover.move(session, pod, successor);
+        session.gate.awaitRecovery(stack.guard());
+        return true;
+    }
+
+    private void stop(List<Document> claims) {
+        claims.forEach(volumes::retain);
+        List<Document> intact = volumes.claims().stream()
+                .filter(claim -> isOld(claim) && !Members.isTerminating(claim))
+                .toList();
+        if (rebuild.isHeld(set)) {
+            intact.forEach(volumes::hold);
+        }
+        intact.forEach(
+                claim -> session.run(Actions.call(set.document(), "delete", "pvc", claim.name(), "--wait=false")));
+        // kubectl can miss the deletion of a pod that is recreated at once, and then waits forever.
+        String uid = checks.member(stack.now()).uid();
+        session.run(Actions.call(set.document(), "delete", "pod", pod, "--wait=false"));
+        console.await(
+                () -> !uid.isEmpty() && checks.member(stack.now()).uid().equals(uid) ? pod + " is terminating" : "");
+    }
+}

@@ -1,0 +1,160 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.plan.Names;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs Kafka's CLI tools in a broker's pod, and reads their output. Tested on Kafka 4.4.0. */
+record BrokerTools(Console console, Server broker, String pod) {
+    private static final Pattern BROKER =
+            Pattern.compile("\\(id: (\\d{1,9}) rack: (.*?)(?: isFenced: \\w+)?\\) -> \\(");
+    private static final Pattern LOG =
+            Pattern.compile("\"broker\":(\\d{1,9})|\"partition\":\"([^\"]+)\",\"size\":(\\d{1,18})");
+    private static final Pattern SETTING =
+            Pattern.compile("(?m)^\\S+ configs for \\S+ (\\S+).*|^ +([\\w.]+)=(\\S*) sensitive=false");
+    private static final Pattern MIN_IN_SYNC = Pattern.compile("(?:^|,)min\\.insync\\.replicas=(\\d{1,9})");
+
+    /**
+     * All topics, also the internal ones.
+     *
+     * @param settings by topic: those that differ from Kafka's defaults, also if the brokers set them
+     */
+    record Topics(List<Partition> partitions, Map<String, String> settings) {
+        int minInSync(String topic) {
+            Matcher found = MIN_IN_SYNC.matcher(settings.getOrDefault(topic, ""));
+            return found.find() ? Integer.parseInt(found.group(1)) : 1;
+        }
+    }
+
+    String run(String... command) {
+        return run("\"$@\"", List.of(), List.of(command));
+    }
+
+    /** Most tools print nothing if there is nothing to list, so a last line shows that the output is whole. */
+    private String run(String call, List<String> input, List<String> command) {
+        String script =
+                new AdminCommands(broker, pod).shellFunctions() + "\n" + call + " && printf '\\nend of output\\n'";
+        List<String> program = Actions.concat(List.of("bash", "-c", script, "bash"), command);
+        return console.ask(new Operation.Exec(pod, broker.text("name"), program, input), "(?m)^end of output$");
+    }
+
+    /** Runs {@code kafka-reassign-partitions} for these moves. */
+    String reassign(List<Partition.Move> moves, String... options) {
+        // A topic's name has no character that JSON escapes.
+        String json = moves.stream()
+                .map(move -> "{\"topic\":\"" + move.partition().topic() + "\",\"partition\":"
+                        + move.partition().number() + ",\"replicas\":" + move.replicas() + "}")
+                .collect(Collectors.joining(",", "{\"version\":1,\"partitions\":[", "]}"));
+        return run(
+                "moves=$(cat) && \"$@\" --reassignment-json-file <(echo \"$moves\")",
+                List.of(json),
+                Actions.concat(List.of("kafka-reassign-partitions"), List.of(options)));
+    }
+
+    Topics topics() {
+        Topics topics = new Topics(new ArrayList<>(), new TreeMap<>());
+        long announced = 0;
+        for (String line : run("kafka-topics", "--describe").lines().toList()) {
+            Map<String, String> cells = new HashMap<>();
+            Stream.of(line.split("\t", -1))
+                    .map(cell -> cell.split(":", 2))
+                    .filter(pair -> pair.length == 2)
+                    .forEach(pair -> cells.put(pair[0].strip(), pair[1].strip()));
+            String topic = cells.getOrDefault("Topic", "");
+            Function<String, List<Integer>> numbers =
+                    key -> Stream.of(cells.getOrDefault(key, "").split(",", -1))
+                            .filter(text -> Names.isDecimal(text, 9))
+                            .map(Integer::valueOf)
+                            .toList();
+            for (int count : numbers.apply("PartitionCount")) {
+                announced += count;
+                topics.settings().put(topic, cells.getOrDefault("Configs", ""));
+            }
+            for (int number : numbers.apply("Partition")) {
+                topics.partitions()
+                        .add(new Partition(
+                                topic,
+                                number,
+                                numbers.apply("Leader").stream().findFirst().orElse(-1),
+                                numbers.apply("Replicas"),
+                                numbers.apply("Isr"),
+                                numbers.apply("Adding Replicas"),
+                                numbers.apply("Removing Replicas")));
+            }
+        }
+        if (announced != topics.partitions().size()
+                || topics.partitions().stream()
+                        .anyMatch(partition -> partition.replicas().isEmpty())) {
+            throw console.failure(
+                    "kafka-topics --describe does not show the replicas of all " + announced + " partitions",
+                    "try again, and report it with the Kafka version if it persists");
+        }
+        return topics;
+    }
+
+    /** Returns the rack of each broker that answers, by its id. Those without one share the rack {@code null}. */
+    Map<Integer, String> racks() {
+        Map<Integer, String> racks = new TreeMap<>();
+        BROKER.matcher(run("kafka-broker-api-versions"))
+                .results()
+                .forEach(row -> racks.put(Integer.valueOf(row.group(1)), row.group(2)));
+        return racks;
+    }
+
+    /** Returns the bytes of each replica, by the partition's name and the broker's id. */
+    Map<String, Map<Integer, Long>> sizes() {
+        Map<String, Map<Integer, Long>> sizes = new HashMap<>();
+        int id = -1;
+        for (Matcher found = LOG.matcher(run("kafka-log-dirs", "--describe")); found.find(); ) {
+            if (found.group(1) != null) {
+                id = Integer.parseInt(found.group(1));
+            } else {
+                sizes.computeIfAbsent(found.group(2), name -> new HashMap<>()).put(id, Long.valueOf(found.group(3)));
+            }
+        }
+        return sizes;
+    }
+
+    /**
+     * Returns the dynamic settings, with keys such as {@code topics orders retention.ms}.
+     *
+     * @param type {@code topics} or {@code brokers}
+     */
+    Map<String, String> overrides(String type) {
+        Map<String, String> overrides = new TreeMap<>();
+        String entity = "";
+        for (Matcher found = SETTING.matcher(run("kafka-configs", "--describe", "--entity-type", type));
+                found.find(); ) {
+            if (found.group(1) != null) {
+                entity = found.group().startsWith("Dynamic") ? found.group(1) : "";
+            } else if (!entity.isEmpty()) {
+                overrides.put(type + " " + entity + " " + found.group(2), found.group(3));
+            }
+        }
+        return overrides;
+    }
+
+    /** Sets one of the {@link #overrides}, or deletes it if the value is empty. */
+    void override(String key, String value) {
+        String[] words = key.split(" ", -1);
+        run(
+                "kafka-configs",
+                "--alter",
+                "--entity-type",
+                words[0],
+                "--entity-name=" + words[1],
+                value.isEmpty() ? "--delete-config" : "--add-config",
+                value.isEmpty() ? words[2] : words[2] + "=[" + value + "]");
+    }
+}

@@ -1,0 +1,115 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.Spot;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.plan.Names;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Plans another replication factor. The Job may change {@code min.insync.replicas} in the same change, so replicas are added before it
+ * runs, unless they need new brokers, and removed after it.
+ */
+record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdicts) {
+    private static final Rule FACTOR = Rule.warning(
+            "kafka-replication-factor-changed",
+            "the replication factor applies when a topic is created; later, only a partition reassignment changes it",
+            "Apache Kafka documentation: increasing replication factor");
+
+    /** A factor is {@code default} if the manifests do not show it. */
+    record Topic(String name, String before, String after, String minInSync) {
+        /** Returns what a lower factor needs first; empty for nothing. */
+        String obstacle(int brokers) {
+            int factor = Integer.parseInt(after);
+            if (Integer.parseInt(before) > brokers) {
+                return "lower the factor of " + name + " first, and remove the brokers in a second change";
+            }
+            return factor < Integer.parseInt(before)
+                            && Names.isDecimal(minInSync, 9)
+                            && factor < Integer.parseInt(minInSync)
+                    ? "keep the factor of " + name + ", or also lower its " + TopicKeys.MIN_IN_SYNC + " of " + minInSync
+                            + " with .topicConfig"
+                    : "";
+        }
+
+        @Override
+        public String toString() {
+            return name + " " + before + " -> " + after;
+        }
+    }
+
+    void check(List<Topic> topics) {
+        if (topics.isEmpty()) {
+            return;
+        }
+        String what = "another replication factor: "
+                + TopicChange.names(topics.stream().map(Topic::toString).toList());
+        List<Server> former = BrokerChange.brokersOfCluster(broker, versions.before());
+        List<Server> brokers = BrokerChange.brokersOfCluster(broker, versions.after());
+        if (broker.replicas() == 0
+                || !BrokerChange.areOfStack(brokers, versions)
+                || !topics.stream()
+                        .allMatch(topic -> Names.isDecimal(topic.before(), 9) && Names.isDecimal(topic.after(), 9))) {
+            verdicts.add(
+                    Effect.IGNORED,
+                    FACTOR,
+                    spot,
+                    what,
+                    "keep the factor, or also run statefulstack rebalance with --factor while the brokers run");
+            return;
+        }
+        int remaining = brokers.stream().mapToInt(Server::replicas).sum();
+        String obstacle = topics.stream()
+                .map(topic -> topic.obstacle(remaining))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
+        boolean isLowered =
+                topics.stream().anyMatch(topic -> Integer.parseInt(topic.after()) < Integer.parseInt(topic.before()));
+        verdicts.add(
+                isLowered ? Effect.AT_RISK : Effect.IN_PLACE,
+                FACTOR,
+                spot,
+                what,
+                obstacle.isEmpty() ? steps(topics, former, brokers) : Remedy.fix(obstacle));
+    }
+
+    private Remedy steps(List<Topic> topics, List<Server> former, List<Server> brokers) {
+        int running = former.stream().mapToInt(Server::replicas).sum();
+        Map<String, Integer> early = new TreeMap<>();
+        Map<String, Integer> late = new TreeMap<>();
+        for (Topic topic : topics) {
+            int factor = Integer.parseInt(topic.after());
+            boolean isRaised = factor > Integer.parseInt(topic.before());
+            (isRaised && factor <= running ? early : late).put(topic.name(), factor);
+        }
+        // New replicas must not land on brokers that an earlier step has emptied.
+        List<String> leaving = new ArrayList<>();
+        former.forEach(each -> leaving.addAll(each.set().pods()));
+        brokers.forEach(each -> leaving.removeAll(each.set().pods()));
+        Remedy remedy = Remedy.steps();
+        if (!early.isEmpty()) {
+            remedy.before(
+                    "Add replicas to the topics, in throttled batches.",
+                    List.of(Reassignment.action(former, leaving, early)));
+        }
+        if (!late.isEmpty()) {
+            List<Action> actions = new ArrayList<>();
+            versions.after().in(broker.set().namespace()).stream()
+                    .filter(job -> job.kind().equals("Job")
+                            && job.name().startsWith(spot.object().name() + "-"))
+                    .forEach(job -> actions.add(Actions.completed(job)));
+            actions.add(Reassignment.action(brokers, List.of(), late));
+            remedy.after("Change the replication factors when the Job has applied the topics' settings.", actions);
+        }
+        return remedy;
+    }
+}

@@ -1,0 +1,89 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.ArrayList;
+import java.util.List;
+
+/** An empty broker keeps its id, and copies its partitions from their leaders. */
+final class KafkaRebuild implements Rebuild {
+    static int id(Pod pod) {
+        return KafkaAdministration.server(pod.set())
+                .idOf(Integer.parseInt(pod.name().substring(pod.name().lastIndexOf('-') + 1)));
+    }
+
+    static BrokerTools tools(Console console, Pod pod) {
+        return new BrokerTools(console, KafkaAdministration.server(pod.set()), pod.name());
+    }
+
+    @Override
+    public String obstacle(Workload set, List<Workload> sets) {
+        return isHeld(set)
+                ? Rebuild.withoutQuorum(set.replicas())
+                : Rebuild.withoutCopy(Rebuild.count(
+                        sets, each -> KafkaAdministration.server(each).isBroker()));
+    }
+
+    @Override
+    public List<String> unreplicated(Scene scene) {
+        BrokerTools.Topics topics = tools(scene.console(), scene.peer()).topics();
+        int id = id(scene.member());
+        List<String> sole = new ArrayList<>();
+        for (Partition partition : topics.partitions()) {
+            if (!partition.replicas().contains(id)) {
+                continue;
+            }
+            long others =
+                    partition.inSync().stream().filter(other -> other != id).count();
+            if (others == 0 && partition.replicas().size() > 1 && !scene.isUp()) {
+                throw scene.console()
+                        .failure(
+                                partition.name()
+                                        + " has no other replica in sync, so Kafka could elect the empty broker, and the others would truncate their logs",
+                                "bring the broker back if you can. Otherwise, run kafka-leader-election.sh --election-type unclean --all-topic-partitions in statefulstack shell, which loses the latest records");
+            } else if (others == 0) {
+                sole.add("the topic " + partition.topic());
+            } else if (partition.isMoving()) {
+                throw scene.console()
+                        .failure(
+                                partition.name() + " is being reassigned",
+                                "wait until that has finished, or cancel it with kafka-reassign-partitions.sh --cancel");
+            } else if (others < partition.replicas().size() - 1) {
+                throw scene.console()
+                        .failure(
+                                partition.name() + " is out of sync on another broker too",
+                                "wait until that broker has caught up");
+            } else if (scene.isUp()
+                    && partition.inSync().contains(id)
+                    && others < topics.minInSync(partition.topic())) {
+                throw scene.console()
+                        .failure(
+                                "the topic " + partition.topic() + " would reject writes without "
+                                        + scene.member().name(),
+                                "raise its replication factor above its " + TopicKeys.MIN_IN_SYNC + " of "
+                                        + topics.minInSync(partition.topic()));
+            }
+        }
+        return sole;
+    }
+
+    @Override
+    public boolean isHeld(Workload set) {
+        return KafkaAdministration.server(set).isController();
+    }
+
+    @Override
+    public void awaitData(Scene scene) {
+        int id = id(scene.member());
+        scene.console().await(() -> {
+            long behind = tools(scene.console(), scene.peer()).topics().partitions().stream()
+                    .filter(partition -> partition.replicas().size() > 1
+                            && partition.replicas().contains(id)
+                            && !partition.inSync().contains(id))
+                    .count();
+            return behind == 0 ? "" : "copying " + Counts.of(behind, "partition");
+        });
+    }
+}

@@ -1,0 +1,67 @@
+package dev.statefulstack.rabbitmq;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Template;
+import java.util.List;
+
+/** An empty node rejoins under its former name, and its quorum queues and streams copy their leaders. A classic queue has one replica. */
+final class RabbitMqRebuild implements Rebuild {
+    @Override
+    public String obstacle(Workload set, List<Workload> sets) {
+        return Rebuild.withoutQuorum(set.replicas());
+    }
+
+    @Override
+    public List<String> unreplicated(Scene scene) {
+        String replicas = replicas(scene);
+        List<String> critical = queues(replicas, "critical");
+        if (scene.isUp() && !critical.isEmpty()) {
+            throw scene.console()
+                    .failure(
+                            critical.get(0) + " has no majority without "
+                                    + scene.member().name(),
+                            "give it three running replicas, with rabbitmq-queues add_member or rabbitmq-streams add_replica");
+        }
+        return queues(replicas, "only|critical");
+    }
+
+    @Override
+    public void awaitData(Scene scene) {
+        scene.console()
+                .await(() -> eval(scene, "coordinator", "joined|waiting").contains("joined")
+                        ? ""
+                        : "joining the stream coordinator");
+        scene.console().await(() -> {
+            List<String> behind = queues(replicas(scene), "behind");
+            return behind.isEmpty()
+                    ? ""
+                    : "copying " + Counts.of(behind.size(), "queue") + ", such as " + behind.get(0);
+        });
+    }
+
+    private static String replicas(Scene scene) {
+        return eval(scene, "replicas", "listed");
+    }
+
+    private static String eval(Scene scene, String template, String results) {
+        String node = RabbitMq.node(scene.member().set(), scene.member().name());
+        if (!node.matches("[\\w.@-]+")) {
+            throw scene.console()
+                    .failure(
+                            "the node name of " + scene.member().name() + " is unknown",
+                            "do not override " + RabbitMq.NODE_NAME);
+        }
+        String script = Template.load("rabbitmq/" + template + ".erl").fill("node", node);
+        return scene.console().ask(scene.peer().exec("rabbitmqctl", "eval", script), "(?m)^(" + results + ")$");
+    }
+
+    private static List<String> queues(String replicas, String states) {
+        return replicas.lines()
+                .map(line -> line.split("\t", 2))
+                .filter(cells -> cells.length == 2 && cells[0].matches(states))
+                .map(cells -> "the " + cells[1])
+                .toList();
+    }
+}

@@ -1,0 +1,31 @@
+package dev.statefulstack.valkey;
+
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
+
+/** An empty server does a full resync, which its health check shows. An empty Sentinel has to discover the others. */
+final class ValkeyRebuild implements Rebuild {
+    @Override
+    public String obstacle(Workload set, List<Workload> sets) {
+        return isSentinel(set) ? Rebuild.withoutQuorum(set.replicas()) : Rebuild.withoutCopy(set.replicas());
+    }
+
+    @Override
+    public void awaitData(Scene scene) {
+        Workload set = scene.member().set();
+        if (isSentinel(set)) {
+            scene.console().await(() -> {
+                String info =
+                        scene.console().ask(scene.member().exec(Valkey.health(Server.first(set))), "sentinels=\\d");
+                int known = Integer.parseInt(info.replaceFirst("(?s).*sentinels=(\\d{1,9}).*", "$1"));
+                return known < set.replicas() ? "it knows " + known + " of " + set.replicas() + " Sentinels" : "";
+            });
+        }
+    }
+
+    private static boolean isSentinel(Workload set) {
+        return ValkeyAdministration.component(set).equals("sentinel");
+    }
+}
