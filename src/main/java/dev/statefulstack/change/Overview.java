@@ -144,8 +144,7 @@ final class Overview {
 
     /** The first items, and how many more there are. */
     static String list(Collection<String> items) {
-        return String.join(", ", items.stream().limit(MAX_ITEMS).toList())
-                + (items.size() > MAX_ITEMS ? " and " + (items.size() - MAX_ITEMS) + " more" : "");
+        return Counts.first(MAX_ITEMS, items);
     }
 
     private List<String> deleted() {

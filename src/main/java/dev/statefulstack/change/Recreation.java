@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Quantities;
@@ -80,13 +81,13 @@ final class Recreation {
         Map<String, MapNode> old = claims(before);
         for (Map.Entry<String, MapNode> claim : claims(after).entrySet()) {
             MapNode known = old.get(claim.getKey());
-            BigDecimal wanted = Quantities.parse(size(claim.getValue()));
-            BigDecimal is = known == null ? null : Quantities.parse(size(known));
+            BigDecimal wanted = Quantities.parse(Claims.size(claim.getValue()));
+            BigDecimal is = known == null ? null : Quantities.parse(Claims.size(known));
             if (wanted == null || is == null || wanted.compareTo(is) == 0) {
                 continue;
             }
             if (wanted.compareTo(is) > 0) {
-                grow(remedy, claim.getKey(), size(claim.getValue()));
+                grow(remedy, claim.getKey(), Claims.size(claim.getValue()));
             } else {
                 remedy.replace("Volumes cannot shrink, so existing ones stay as they are.", List.of());
             }
@@ -97,14 +98,10 @@ final class Recreation {
         Map<String, MapNode> old = claims(before);
         for (Map.Entry<String, MapNode> claim : claims(after).entrySet()) {
             MapNode known = old.get(claim.getKey());
-            if (known != null && !storageClass(known).equals(storageClass(claim.getValue()))) {
+            if (known != null && !Claims.storageClass(known).equals(Claims.storageClass(claim.getValue()))) {
                 remedy.replace("Existing volumes keep their StorageClass; only new ones get the new class.", List.of());
             }
         }
-    }
-
-    static String storageClass(MapNode claim) {
-        return Nodes.text(claim, "spec", "storageClassName");
     }
 
     private void grow(Remedy remedy, String claim, String size) {
@@ -129,10 +126,6 @@ final class Recreation {
 
     private Action grown(List<String> claims, String size) {
         return Actions.of(before, new Operation.AwaitCapacity(claims, Objects.requireNonNull(Quantities.parse(size))));
-    }
-
-    static String size(MapNode claim) {
-        return Nodes.text(claim, "spec", "resources", "requests", "storage");
     }
 
     /** A new selector adopts only pods that have its labels, and old pods keep theirs. */

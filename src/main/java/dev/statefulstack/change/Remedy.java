@@ -190,8 +190,8 @@ public final class Remedy {
     public Remedy withoutVolumes(StatefulSetPair set) {
         List<Action> commands = new ArrayList<>();
         for (String pod : set.isClaimDeleted() ? List.<String>of() : set.removedPods()) {
-            for (String claim : Recreation.claims(set.before()).keySet()) {
-                commands.add(Actions.call(set.before().document(), "delete", "pvc", claim + "-" + pod)
+            for (String claim : set.before().claimsOf(pod)) {
+                commands.add(Actions.call(set.before().document(), "delete", "pvc", claim)
                         .deletingData());
             }
         }

@@ -35,10 +35,5 @@ public record StackSystems(Map<String, Administration> byLabel) implements Syste
     }
 
     @Override
-    public @Nullable ScaleContract scaling(StatefulSetPair set, Versions versions) {
-        return null;
-    }
-
-    @Override
     public void check(Versions versions, Verdicts verdicts) {}
 }

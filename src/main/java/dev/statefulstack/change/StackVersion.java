@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.credential.SecretNeeds;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -142,13 +143,11 @@ final class StackVersion {
             amounts.put("memory", limit.isEmpty() ? Nodes.text(resources, "requests", "memory") : limit);
             amounts.put(
                     "storage",
-                    member.claimTemplates().stream()
-                            .map(claim -> Nodes.text(claim, "spec", "resources", "requests", "storage"))
-                            .collect(Collectors.joining(" + ")));
+                    member.claimTemplates().stream().map(Claims::size).collect(Collectors.joining(" + ")));
             amounts.put(
                     "StorageClass",
                     member.claimTemplates().stream()
-                            .map(Recreation::storageClass)
+                            .map(Claims::storageClass)
                             .distinct()
                             .collect(Collectors.joining(" + ")));
             all.put(member.name(), amounts);

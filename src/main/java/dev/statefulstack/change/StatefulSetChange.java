@@ -123,9 +123,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     Effect.AT_RISK,
                     OF_HELM,
                     subject.pair().spot("metadata", "labels"),
-                    "Helm created the StatefulSet, and these fields would stay: "
-                            + String.join(", ", left.subList(0, Math.min(SHOWN, left.size())))
-                            + (left.size() > SHOWN ? " and " + (left.size() - SHOWN) + " more" : ""),
+                    "Helm created the StatefulSet, and these fields would stay: " + Counts.first(SHOWN, left),
                     removeHelmRecords(new Recreation(before, after, subject).remedy()));
         }
     }

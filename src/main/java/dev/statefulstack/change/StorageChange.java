@@ -4,6 +4,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -48,11 +49,11 @@ final class StorageChange {
         if (old == null) {
             return false;
         }
-        BigDecimal was = Quantities.parse(Recreation.size(old));
-        BigDecimal is = Quantities.parse(Recreation.size(now));
+        BigDecimal was = Quantities.parse(Claims.size(old));
+        BigDecimal is = Quantities.parse(Claims.size(now));
         return was != null
                 && is != null
-                && (is.compareTo(was) < 0 || !Recreation.storageClass(old).equals(Recreation.storageClass(now)));
+                && (is.compareTo(was) < 0 || !Claims.storageClass(old).equals(Claims.storageClass(now)));
     }
 
     private static String obstacle(StatefulSetPair set, Versions versions) {

@@ -50,7 +50,7 @@ record StoredObject(Document document, MapNode applied) {
 
     /** Whether the object comes from the API server, which gives each object a UID. */
     static boolean isStored(Document document) {
-        return !Nodes.text(document.root(), "metadata", "uid").isEmpty();
+        return !document.uid().isEmpty();
     }
 
     /** Whether the status of a workload is about its latest spec. */

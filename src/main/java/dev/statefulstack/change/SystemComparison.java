@@ -25,8 +25,9 @@ public interface SystemComparison extends CredentialSource {
      *
      * @return null if only the general scaling rules apply
      */
-    @Nullable
-    ScaleContract scaling(StatefulSetPair set, Versions versions);
+    default @Nullable ScaleContract scaling(StatefulSetPair set, Versions versions) {
+        return null;
+    }
 
     /** How the data of one of the system's StatefulSets gets to another name or namespace. */
     default Relocation relocation(Workload set) {

@@ -1,6 +1,7 @@
 package dev.statefulstack.check;
 
 import dev.statefulstack.annotation.Internal;
+import java.util.Collection;
 
 /** A number with the singular or plural that it takes. */
 @Internal
@@ -15,5 +16,11 @@ public final class Counts {
     /** For an irregular plural, or a noun with its verb: {@code 1 broker holds}, {@code 3 brokers hold}. */
     public static String of(long count, String singular, String plural) {
         return count + " " + (count == 1 ? singular : plural);
+    }
+
+    /** Returns the first items, and how many more there are: {@code a, b and 3 more}. */
+    public static String first(int most, Collection<String> items) {
+        return String.join(", ", items.stream().limit(most).toList())
+                + (items.size() > most ? " and " + (items.size() - most) + " more" : "");
     }
 }

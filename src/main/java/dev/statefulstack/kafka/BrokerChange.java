@@ -104,8 +104,7 @@ final class BrokerChange {
         reassign(staying, versions, versions.before(), pods, remedy::before);
         List<Action> unregister = new ArrayList<>();
         for (String pod : pods) {
-            int ordinal = Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
-            unregister.add(tools.call("kafka-cluster", "--id", Integer.toString(leaving.idOf(ordinal)))
+            unregister.add(tools.call("kafka-cluster", "--id", Integer.toString(leaving.idOfPod(pod)))
                     .doneIf("not (currently )?registered"));
         }
         List<Action> commands = new ArrayList<>(List.of(Actions.gone(leaving.set(), pods)));

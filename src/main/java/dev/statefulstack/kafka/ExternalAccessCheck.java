@@ -156,9 +156,7 @@ final class ExternalAccessCheck implements ManifestCheck {
 
         /** The container port number that a Service port targets. */
         private String targetOf(MapNode port) {
-            String target = Nodes.text(port, port.get("targetPort") == null ? "port" : "targetPort");
-            MapNode named = Nodes.named(Nodes.maps(server.container(), "ports"), target);
-            return named == null ? target : Nodes.text(named, "containerPort");
+            return ServiceDocument.target(port, List.of(server.container()));
         }
 
         /** Whether the pod exposes the port through {@code hostPort} or {@code hostNetwork}. */

@@ -9,9 +9,8 @@ import java.util.List;
 
 /** An empty broker keeps its id, and copies its partitions from their leaders. */
 final class KafkaRebuild implements Rebuild {
-    static int id(Pod pod) {
-        return KafkaAdministration.server(pod.set())
-                .idOf(Integer.parseInt(pod.name().substring(pod.name().lastIndexOf('-') + 1)));
+    private static int id(Pod pod) {
+        return KafkaAdministration.server(pod.set()).idOfPod(pod.name());
     }
 
     static BrokerTools tools(Console console, Pod pod) {

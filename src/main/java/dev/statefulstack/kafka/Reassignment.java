@@ -53,8 +53,7 @@ final class Reassignment {
         for (Server server : sets) {
             server.set().pods().stream()
                     .filter(pod -> !leaving.contains(pod))
-                    .forEach(pod -> staying.put(
-                            KafkaRebuild.id(new Rebuild.Pod(server.set(), pod)), new Rebuild.Pod(server.set(), pod)));
+                    .forEach(pod -> staying.put(server.idOfPod(pod), new Rebuild.Pod(server.set(), pod)));
         }
         Rebuild.Pod first = staying.firstEntry().getValue();
         List<String> command = new ArrayList<>(List.of("rebalance", first.set().name()));

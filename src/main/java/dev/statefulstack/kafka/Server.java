@@ -177,4 +177,9 @@ final class Server extends ServerContainer {
     void reportSetting(Rule rule, ConfigKey key, String what, String fix) {
         reportEnv(rule, variableOf(key), what, fix);
     }
+
+    /** Returns the node id of one of its pods. */
+    int idOfPod(String pod) {
+        return idOf(Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1)));
+    }
 }

@@ -6,6 +6,7 @@ import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -152,8 +153,7 @@ final class TopicChange {
     }
 
     static String names(List<String> all) {
-        return String.join(", ", all.subList(0, Math.min(SHOWN, all.size())))
-                + (all.size() > SHOWN ? " and " + (all.size() - SHOWN) + " more" : "");
+        return Counts.first(SHOWN, all);
     }
 
     /** The command is in the text and is no step, so that neither {@code apply} nor a pasted procedure runs it. */

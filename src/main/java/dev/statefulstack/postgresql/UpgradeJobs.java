@@ -42,7 +42,7 @@ record UpgradeJobs(Server old, Server now) {
     }
 
     String claim(String pod) {
-        return volume() + "-" + pod;
+        return now.set().claimsOf(pod).get(0);
     }
 
     private String volume() {

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -292,7 +293,7 @@ final class Requirements {
     private void claim(Document document, MapNode claim) {
         Node storageClass = Nodes.find(claim, "spec", "storageClassName");
         if (storageClass != null && Nodes.text(storageClass).isEmpty()) {
-            String size = Nodes.text(claim, "spec", "resources", "requests", "storage");
+            String size = Claims.size(claim);
             add(document, Kind.PERSISTENT_VOLUMES, "", size);
         } else {
             add(document, Kind.STORAGE_CLASS, Nodes.text(storageClass), "");

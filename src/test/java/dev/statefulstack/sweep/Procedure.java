@@ -6,6 +6,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.apply.Options;
@@ -39,8 +40,8 @@ import java.util.function.Function;
  */
 record Procedure(String name, String before, Command command) {
     /** The user permits everything but a repair. */
-    static final Options YES =
-            new Options(Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false);
+    static final Options YES = new Options(
+            Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
     /** Returns whether it has succeeded, or throws as the real command does. */
     interface Command {
@@ -56,7 +57,8 @@ record Procedure(String name, String before, Command command) {
     }
 
     static Procedure apply(String name, String before, Snapshot manifests, String... risks) {
-        Options options = new Options(YES.timeout(), true, true, List.of(), List.of(risks), false, false, false);
+        Options options = new Options(
+                YES.timeout(), true, true, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, before, (cluster, user, out) -> {
             List<SystemComparison> systems = new ArrayList<>(Systems.changes());
             systems.add(0, new StackSystems(Leaders.SYSTEMS));
@@ -95,7 +97,8 @@ record Procedure(String name, String before, Command command) {
     }
 
     static Procedure replace(String name, String yaml, String pod, String... risks) {
-        Options options = new Options(YES.timeout(), true, false, List.of(), List.of(risks), false, false, false);
+        Options options = new Options(
+                YES.timeout(), true, false, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, yaml, (cluster, user, out) -> {
             LiveStack stack = stack(cluster);
             // Each run is another replacement, so the user first looks whether one is left to do.

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.analysis.diagram;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.analysis.diagram.Graph.Shape;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.FieldTypes;
 import dev.statefulstack.internal.model.manifest.Groups;
@@ -187,7 +188,7 @@ public final class Diagram {
             lines.add(image.substring(image.indexOf('/', image.indexOf('.') + 1) + 1));
         }
         for (MapNode claim : workload.claimTemplates()) {
-            String size = Nodes.text(claim, "spec", "resources", "requests", "storage");
+            String size = Claims.size(claim);
             lines.add(size + " " + Nodes.text(claim, "metadata", "name") + " for each pod");
         }
         misfits.forEach(misfit -> lines.add("cannot read " + misfit.field()));

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
@@ -75,8 +76,7 @@ final class ClaimCheck implements ManifestCheck {
         String name = Nodes.text(claim, "metadata", "name");
         String path = "spec.volumeClaimTemplates";
         boolean modes = !Nodes.items(claim, "spec", "accessModes").isEmpty();
-        boolean size =
-                !Nodes.text(claim, "spec", "resources", "requests", "storage").isEmpty();
+        boolean size = !Claims.size(claim).isEmpty();
         if (!modes || !size) {
             document.report(
                     INCOMPLETE,

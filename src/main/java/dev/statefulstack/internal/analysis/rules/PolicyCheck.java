@@ -5,11 +5,9 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.MemberAddress;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Policies;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,18 +62,9 @@ final class PolicyCheck implements ManifestCheck {
     private static boolean blocks(ServiceDocument service, Workload set, List<Document> selecting) {
         Policies ingress = Policies.ingress(set, selecting);
         return !service.ports().isEmpty()
-                && service.ports().stream().noneMatch(port -> ingress.allowsExternalClients(target(port, set)));
-    }
-
-    private static String target(MapNode port, Workload set) {
-        String target = Nodes.text(port, port.get("targetPort") == null ? "port" : "targetPort");
-        for (MapNode container : set.allContainers()) {
-            MapNode named = Nodes.named(Nodes.maps(container, "ports"), target);
-            if (named != null) {
-                return Nodes.text(named, "containerPort");
-            }
-        }
-        return target;
+                && service.ports().stream()
+                        .noneMatch(port ->
+                                ingress.allowsExternalClients(ServiceDocument.target(port, set.allContainers())));
     }
 
     private static void check(Workload set, List<MemberAddress> members, List<Document> selecting) {

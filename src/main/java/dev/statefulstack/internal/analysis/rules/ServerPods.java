@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -106,7 +107,7 @@ final class ServerPods implements ManifestCheck {
 
     private static boolean mayHaveMuchData(Server server) {
         for (MapNode claim : server.set().claimTemplates()) {
-            Long bytes = Quantities.parseBytes(Nodes.text(claim, "spec", "resources", "requests", "storage"));
+            Long bytes = Quantities.parseBytes(Claims.size(claim));
             if (bytes == null || bytes > LOADS_QUICKLY) {
                 return true;
             }

@@ -84,9 +84,7 @@ final class ApplyCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "apply", () -> {
-            Options options = procedure
-                    .with(deleteData, endRollback, done, acceptedRisks)
-                    .withThrottle(throttle.bytesPerSecond());
+            Options options = procedure.with(deleteData, endRollback, done, acceptedRisks, throttle.bytesPerSecond());
             Snapshot manifests = input.manifests(commands.err);
             Cluster cluster = input.cluster(commands.err);
             new Apply(

@@ -64,7 +64,7 @@ final class BackupsCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "backups", () -> {
-            Duration limit = ProcedureOptions.duration(timeout);
+            Duration limit = SessionOptions.duration(timeout);
             List<Document> documents = input.manifests(commands.err).documents();
             boolean isSuccess = true;
             Set<String> reminders = new LinkedHashSet<>();

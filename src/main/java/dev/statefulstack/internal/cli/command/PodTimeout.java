@@ -12,6 +12,6 @@ final class PodTimeout {
     private String timeout = "30s";
 
     Duration duration() {
-        return ProcedureOptions.duration(timeout);
+        return SessionOptions.duration(timeout);
     }
 }

@@ -51,16 +51,8 @@ final class RebalanceCommand implements Callable<Integer> {
             description = "Changes this topic's replication factor, and moves nothing for balance alone.")
     private final Map<String, Integer> factors = new TreeMap<>();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Does not ask.")
-    private boolean yes;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "DURATION",
-            description = "For a wait without progress, such as 90s or 6h. Default: ${DEFAULT-VALUE}")
-    private String timeout = "15m";
+    @Mixin
+    private final SessionOptions flags = new SessionOptions();
 
     @Mixin
     private final ThrottleOption throttle = new ThrottleOption();
@@ -73,23 +65,10 @@ final class RebalanceCommand implements Callable<Integer> {
                 throw new UnusableInputException(
                         "--factor: a topic needs at least one replica\n  fix: write it as --factor orders=3");
             }
-            Options options = new Options(
-                    DisruptionOptions.duration(timeout),
-                    false,
-                    false,
-                    List.of(),
-                    List.of(),
-                    false,
-                    false,
-                    false,
-                    throttle.bytesPerSecond());
+            Options options = flags.with(false, false, List.of(), List.of(), throttle.bytesPerSecond());
             StackInput.Named named = input.one(commands.err);
             new Rebalance(named.stack(), leaving, factors)
-                    .run(
-                            named.cluster(),
-                            options,
-                            new Terminal(commands, named.cluster().context(), yes),
-                            commands.out);
+                    .run(named.cluster(), options, flags.user(commands, named.cluster()), commands.out);
             return 0;
         });
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Options;
 import dev.statefulstack.internal.ops.apply.Replace;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -53,16 +54,7 @@ final class ReplaceCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "replace", () -> {
-            Options shared = flags.options();
-            Options options = new Options(
-                    shared.timeout(),
-                    deleteData,
-                    false,
-                    List.of(),
-                    acceptedRisks,
-                    shared.isRepair(),
-                    shared.skipsHealthChecks(),
-                    false);
+            Options options = flags.with(deleteData, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
             StackInput.Named named = input.ofPod(commands.err);
             Replace.run(
                     named.cluster(),

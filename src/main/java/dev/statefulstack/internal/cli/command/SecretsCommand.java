@@ -106,7 +106,7 @@ final class SecretsCommand implements Callable<Integer> {
     }
 
     private int rotate(String name, Commands commands) throws Problem {
-        Options options = procedure.with(false, false, List.of(), List.of());
+        Options options = procedure.options();
         Rotate rotation = new Rotate(input.manifests(commands.err), Systems.changes(), name);
         if (printSteps) {
             commands.out.print(input.inContext(rotation.steps()));

@@ -271,4 +271,9 @@ public final class Document {
     private Report report() {
         return Objects.requireNonNull(report, "call reportingTo before running checks");
     }
+
+    /** Returns the UID of a live object; empty for a manifest. */
+    public String uid() {
+        return Nodes.text(root(), "metadata", "uid");
+    }
 }

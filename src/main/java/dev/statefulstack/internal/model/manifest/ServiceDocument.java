@@ -77,4 +77,16 @@ public record ServiceDocument(Document document) {
                 || protocol.equals("grpc")
                 || protocol.equals("kubernetes.io/h2c");
     }
+
+    /** Returns the number of the container port that a Service port leads to; its name if no container declares it. */
+    public static String target(MapNode port, List<MapNode> containers) {
+        String target = Nodes.text(port, port.get("targetPort") == null ? "port" : "targetPort");
+        for (MapNode container : containers) {
+            MapNode named = Nodes.named(Nodes.maps(container, "ports"), target);
+            if (named != null) {
+                return Nodes.text(named, "containerPort");
+            }
+        }
+        return target;
+    }
 }

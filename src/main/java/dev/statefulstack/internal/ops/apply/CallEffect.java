@@ -99,17 +99,13 @@ final class CallEffect {
 
     /** A controller may have created another object with the same name since. */
     private State deletion(List<Document> now) {
-        List<String> uids = before.stream().map(CallEffect::uid).toList();
+        List<String> uids = before.stream().map(Document::uid).toList();
         List<Document> left =
-                now.stream().filter(object -> uids.contains(uid(object))).toList();
+                now.stream().filter(object -> uids.contains(object.uid())).toList();
         if (!left.stream().allMatch(Members::isTerminating)) {
             return State.MISSING;
         }
         return left.isEmpty() || option("--wait").equals("false") ? State.PRESENT : State.UNDER_WAY;
-    }
-
-    private static String uid(Document object) {
-        return Nodes.text(object.root(), "metadata", "uid");
     }
 
     private boolean shows(Document object) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -21,10 +22,6 @@ record MemberVolumes(Session session, Workload set, String pod) {
     /** On a PersistentVolume that we retain: its own reclaim policy. */
     private static final String POLICY = Labels.PREFIX + "reclaim-policy";
 
-    static String uid(Document object) {
-        return Nodes.text(object.root(), "metadata", "uid");
-    }
-
     /** Returns the name of a PVC's PersistentVolume; empty if it is not bound. */
     static String volume(Document claim) {
         return Nodes.text(claim.root(), "spec", "volumeName");
@@ -41,24 +38,16 @@ record MemberVolumes(Session session, Workload set, String pod) {
         return set.claimTemplates().get(set.claimsOf(pod).indexOf(claim.name()));
     }
 
-    static String size(MapNode claim) {
-        return Nodes.text(claim, "spec", "resources", "requests", "storage");
-    }
-
-    private static String storageClass(MapNode claim) {
-        return Nodes.text(claim, "spec", "storageClassName");
-    }
-
     /** Whether a new PVC would have another class or size. Throws if that class does not exist. */
     boolean differs(Document claim) {
-        return !wantedClass(claim).equals(storageClass(claim.root()))
-                || !Quantities.isEqual(size(claim.root()), size(template(claim)));
+        return !wantedClass(claim).equals(Claims.storageClass(claim.root()))
+                || !Quantities.isEqual(Claims.size(claim.root()), Claims.size(template(claim)));
     }
 
     /** Statically provisioned volumes can name a class that is no object, so only a new class must be one. */
     String wantedClass(Document claim) {
-        String present = storageClass(claim.root());
-        String named = storageClass(template(claim));
+        String present = Claims.storageClass(claim.root());
+        String named = Claims.storageClass(template(claim));
         boolean isDefault = Nodes.find(template(claim), "spec", "storageClassName") == null;
         if (!isDefault && (named.isEmpty() || named.equals(present))) {
             return named;

@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.Console;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,40 +25,6 @@ public record Options(
         boolean skipsHealthChecks,
         boolean ignoresGitOps,
         long throttle) {
-
-    public Options(
-            Duration timeout,
-            boolean deletesData,
-            boolean endsRollback,
-            List<String> done,
-            List<String> acceptedRisks,
-            boolean isRepair,
-            boolean skipsHealthChecks,
-            boolean ignoresGitOps) {
-        this(
-                timeout,
-                deletesData,
-                endsRollback,
-                done,
-                acceptedRisks,
-                isRepair,
-                skipsHealthChecks,
-                ignoresGitOps,
-                Console.DEFAULT_THROTTLE);
-    }
-
-    public Options withThrottle(long rate) {
-        return new Options(
-                timeout,
-                deletesData,
-                endsRollback,
-                done,
-                acceptedRisks,
-                isRepair,
-                skipsHealthChecks,
-                ignoresGitOps,
-                rate);
-    }
 
     public Options {
         done = List.copyOf(done);

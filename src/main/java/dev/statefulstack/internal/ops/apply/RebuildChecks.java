@@ -1,9 +1,11 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -74,15 +77,14 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                 throw console()
                         .failure(
                                 claim.name() + " needs " + (used >> 20) + " MiB, which is more than " + FULLEST_PERCENT
-                                        + "% of " + MemberVolumes.size(template),
+                                        + "% of " + Claims.size(template),
                                 "request at least " + (((used * 100 / FULLEST_PERCENT) >> 30) + 1) + "Gi in .storage");
             }
         }
     }
 
     private static long bytes(MapNode claim) {
-        return Objects.requireNonNull(Quantities.parse(MemberVolumes.size(claim)))
-                .longValue();
+        return Objects.requireNonNull(Quantities.parse(Claims.size(claim))).longValue();
     }
 
     /** Throws unless the others are healthy within a minute. A ready member must be healthy too, except in a repair. */
@@ -122,12 +124,11 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
     /** Throws if the member has data that no other has, unless it is down and the user accepts the loss. Returns whether there is any. */
     boolean checkCopies() {
         Rebuild.Scene scene = scene();
-        List<String> sole = List.copyOf(new TreeSet<>(system().rebuild().unreplicated(scene)));
+        Set<String> sole = new TreeSet<>(system().rebuild().unreplicated(scene));
         if (sole.isEmpty()) {
             return false;
         }
-        String names = String.join(", ", sole.subList(0, Math.min(SHOWN, sole.size())))
-                + (sole.size() > SHOWN ? " and " + (sole.size() - SHOWN) + " more" : "");
+        String names = Counts.first(SHOWN, sole);
         if (scene.isUp()) {
             throw console()
                     .failure(

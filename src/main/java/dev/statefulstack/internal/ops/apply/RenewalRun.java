@@ -236,6 +236,6 @@ final class RenewalRun {
     }
 
     private static String id(Document pod) {
-        return Target.digest(pod.name() + " " + Nodes.text(pod.root(), "metadata", "uid"), 6);
+        return Target.digest(pod.name() + " " + pod.uid(), 6);
     }
 }

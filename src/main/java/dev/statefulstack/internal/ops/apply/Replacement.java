@@ -4,6 +4,7 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.live.LiveStack;
@@ -97,7 +98,7 @@ final class Replacement {
     }
 
     private boolean isOld(Document claim) {
-        return old.containsKey(MemberVolumes.uid(claim));
+        return old.containsKey(claim.uid());
     }
 
     private void discard(List<Document> claims) {
@@ -143,7 +144,7 @@ final class Replacement {
                         "warning: " + claim.name() + " is terminating, and goes with its pod. Its data stays on the PV "
                                 + MemberVolumes.volume(claim));
             } else if (volumes.differs(claim)) {
-                console.say("the new " + claim.name() + " gets " + MemberVolumes.size(volumes.template(claim))
+                console.say("the new " + claim.name() + " gets " + Claims.size(volumes.template(claim))
                         + " of the class '" + volumes.wantedClass(claim) + "'");
             }
         }
@@ -158,7 +159,7 @@ final class Replacement {
             checks.checkHealth();
             losesData = checks.checkCopies();
         }
-        claims.forEach(claim -> old.put(MemberVolumes.uid(claim), MemberVolumes.volume(claim)));
+        claims.forEach(claim -> old.put(claim.uid(), MemberVolumes.volume(claim)));
         StringBuilder note = new StringBuilder(pod);
         old.forEach((uid, volume) -> note.append("\n" + uid + " " + volume));
         console.remember(MEMBER, note.toString());

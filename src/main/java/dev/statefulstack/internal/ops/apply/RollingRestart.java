@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Diagnostics;
@@ -196,10 +197,9 @@ public final class RollingRestart {
         // Members that are down together may need each other to become ready.
         boolean needsOthers =
                 !member.isReady() && left.size() > 1 && !left.get(1).isReady();
-        stack.run(
-                session,
-                needsOthers
-                        ? List.of(Actions.deletePod(member.set(), member.name()))
-                        : Actions.replace(member.set(), List.of(member.name())));
+        List<Action> actions = needsOthers
+                ? List.of(Actions.deletePod(member.set(), member.name()))
+                : Actions.replace(member.set(), List.of(member.name()));
+        actions.forEach(session::run);
     }
 }

@@ -123,10 +123,6 @@ record RunningStack(Kube kube, LiveStack found) {
         });
     }
 
-    void run(Session session, List<Action> actions) {
-        actions.forEach(session::run);
-    }
-
     static String line(String context, Action action) {
         return new ShellLine(context, Redactor::text).of(action);
     }

@@ -160,7 +160,7 @@ public final class Switchover {
 
     /** Runs the commands, and returns the new leader when the members report it. */
     String move(Session session, String primary, String successor) {
-        stack.run(session, actions(primary, successor));
+        actions(primary, successor).forEach(session::run);
         String[] leader = {""};
         Duration patience = Collections.min(List.of(PATIENCE, session.options.timeout()));
         session.waiter.until(patience, List.of(stack.found().namespace()), () -> {

@@ -232,7 +232,7 @@ final class LiveObjects {
      * an hour old, so the caller must check that it is still true.
      */
     String eventMessage(Document about, String reasons) {
-        String uid = Nodes.text(about.root(), "metadata", "uid");
+        String uid = about.uid();
         return eventMessageByName(about, reasons, its -> uid.isEmpty() || its.isEmpty() || its.equals(uid));
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
+import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
@@ -37,11 +38,11 @@ final class PvcProblems {
     /** @param template the name of the volumeClaimTemplate */
     private static void checkSize(Members members, Document claim, String template, Pod pod, List<Problem> reasons) {
         String has = Nodes.text(claim.root(), "status", "capacity", "storage");
-        String asked = Nodes.text(claim.root(), "spec", "resources", "requests", "storage");
+        String asked = Claims.size(claim.root());
         String wanted = "";
         for (MapNode each : members.set().claimTemplates()) {
             if (Nodes.text(each, "metadata", "name").equals(template)) {
-                wanted = Nodes.text(each, "spec", "resources", "requests", "storage");
+                wanted = Claims.size(each);
             }
         }
         if (isLess(has, asked)) {

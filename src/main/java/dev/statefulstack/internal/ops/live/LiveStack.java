@@ -62,7 +62,7 @@ public record LiveStack(
 
         /** Empty if the pod does not exist. */
         public String uid() {
-            return pod == null ? "" : Nodes.text(pod.root(), "metadata", "uid");
+            return pod == null ? "" : pod.uid();
         }
 
         public int restarts() {

@@ -4,7 +4,6 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.ImageChangeRules;
 import dev.statefulstack.change.Product;
-import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
@@ -40,11 +39,6 @@ public final class ImageCompatibility implements SystemComparison {
     @Override
     public boolean owns(Workload set) {
         return false;
-    }
-
-    @Override
-    public @Nullable ScaleContract scaling(StatefulSetPair set, Versions versions) {
-        return null;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -45,7 +46,16 @@ class CertificatesTest {
     private String printed = "";
 
     private static Options options(boolean isRepair, boolean skipsHealthChecks, String... risks) {
-        return new Options(Plans.TIMEOUT, false, false, List.of(), List.of(risks), isRepair, skipsHealthChecks, false);
+        return new Options(
+                Plans.TIMEOUT,
+                false,
+                false,
+                List.of(),
+                List.of(risks),
+                isRepair,
+                skipsHealthChecks,
+                false,
+                Console.DEFAULT_THROTTLE);
     }
 
     private Certificates plan(String old, String now) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -137,7 +138,8 @@ class HealthGateTest {
 
     /** Why the gate blocks the step; empty if it passes. */
     private static String blockage(Plans plan, String step, FakeCluster cluster, boolean isRepair) {
-        Options options = new Options(Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false);
+        Options options = new Options(
+                Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Console.DEFAULT_THROTTLE);
         HealthGate gate =
                 new HealthGate(cluster.cluster(), cluster.waiter, cluster.log, options, Systems.diagnostics());
         try {

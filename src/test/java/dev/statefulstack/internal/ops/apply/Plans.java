@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.time.Duration;
@@ -11,7 +12,8 @@ import java.util.Objects;
 /** The plan between two versions, as {@code apply} sees it. */
 record Plans(Change change, Target target, Schedule schedule) {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
-    static final Options YES = new Options(TIMEOUT, false, false, List.of(), List.of(), false, false, false);
+    static final Options YES =
+            new Options(TIMEOUT, false, false, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
     static Plans between(String old, String now) {
         KubernetesVersion version = Objects.requireNonNull(KubernetesVersion.parse(KubernetesVersion.DEFAULT));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import java.util.List;
@@ -59,8 +60,10 @@ class ScheduleTest {
         Plans plan = Plans.between(old, now);
         int step = plan.step(command);
         boolean deletes = flag.equals("--delete-data");
-        Options right = new Options(Plans.TIMEOUT, deletes, !deletes, List.of(), List.of(), false, false, false);
-        Options wrong = new Options(Plans.TIMEOUT, !deletes, deletes, List.of(), List.of(), true, true, true);
+        Options right = new Options(
+                Plans.TIMEOUT, deletes, !deletes, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
+        Options wrong = new Options(
+                Plans.TIMEOUT, !deletes, deletes, List.of(), List.of(), true, true, true, Console.DEFAULT_THROTTLE);
 
         assertThat(plan.schedule().obstacle(step, right)).isEmpty();
         for (Options options : List.of(Plans.YES, wrong)) {
@@ -75,7 +78,16 @@ class ScheduleTest {
         EtcdStack older = ETCD.image("quay.io/coreos/etcd:v3.5.32");
         Schedule schedule = Plans.between(older.yaml(), ETCD.yaml()).schedule();
         Schedule other = Plans.between(older.yaml(), ETCD.cpu("2").yaml()).schedule();
-        Options done = new Options(Plans.TIMEOUT, true, true, List.of(schedule.id(0)), List.of(), false, false, false);
+        Options done = new Options(
+                Plans.TIMEOUT,
+                true,
+                true,
+                List.of(schedule.id(0)),
+                List.of(),
+                false,
+                false,
+                false,
+                Console.DEFAULT_THROTTLE);
 
         assertThat(schedule.obstacle(0, Plans.YES)).contains("needs a person", "--done " + schedule.id(0));
         assertThat(schedule.obstacle(0, done)).isEmpty();

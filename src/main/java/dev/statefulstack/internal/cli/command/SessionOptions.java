@@ -1,0 +1,69 @@
+package dev.statefulstack.internal.cli.command;
+
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.ops.apply.Options;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Option;
+
+/** The options of every command that takes the lock of {@code apply}. */
+class SessionOptions {
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask. It does not cover steps that delete data or end rollback.")
+    private boolean yes;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description =
+                    "For one command, and for a wait without progress, such as 90s or 6h. Default: ${DEFAULT-VALUE}")
+    private String timeout = "15m";
+
+    /** Returns the options of a command that has no flags for risks. */
+    Options options() {
+        return with(false, false, List.of(), List.of(), Console.DEFAULT_THROTTLE);
+    }
+
+    Options with(
+            boolean deletesData, boolean endsRollback, List<String> done, List<String> acceptedRisks, long throttle) {
+        return new Options(
+                duration(timeout),
+                deletesData,
+                endsRollback,
+                done,
+                acceptedRisks,
+                isRepair(),
+                skipsHealthChecks(),
+                ignoresGitOps(),
+                throttle);
+    }
+
+    boolean isRepair() {
+        return false;
+    }
+
+    boolean skipsHealthChecks() {
+        return false;
+    }
+
+    boolean ignoresGitOps() {
+        return false;
+    }
+
+    /** Parses the value of {@code --timeout}. */
+    static Duration duration(String text) {
+        if (!text.matches("[1-9][0-9]{0,4}[smh]")) {
+            throw new UnusableInputException("--timeout: '" + text
+                    + "' is not a duration\n  fix: write a number and a unit, such as 90s, 15m or 6h");
+        }
+        return Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
+    }
+
+    Terminal user(Commands commands, Cluster cluster) {
+        return new Terminal(commands, cluster.context(), yes);
+    }
+}
