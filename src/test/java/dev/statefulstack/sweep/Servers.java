@@ -36,7 +36,8 @@ final class Servers {
             set -> true,
             null,
             set -> "",
-            set -> List.of()));
+            set -> List.of(),
+            set -> true));
 
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");
     private static final Pattern DISRUPTS =

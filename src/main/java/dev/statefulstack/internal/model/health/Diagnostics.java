@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param recovery null where it is not known
  * @param onceRunning what to change in such a StatefulSet after its cluster has bootstrapped; empty for nothing
  * @param clientServices the names of the client Services that a stack generates with such a StatefulSet
+ * @param isReplaceable whether {@code replace} works on such a StatefulSet
  */
 @Internal
 public record Diagnostics(
@@ -27,4 +28,5 @@ public record Diagnostics(
         Predicate<Workload> isReplicated,
         @Nullable Recovery recovery,
         Function<Workload, String> onceRunning,
-        Function<Workload, List<String>> clientServices) {}
+        Function<Workload, List<String>> clientServices,
+        Predicate<Workload> isReplaceable) {}

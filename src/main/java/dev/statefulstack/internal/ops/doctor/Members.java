@@ -70,9 +70,7 @@ record Members(
 
     /** Returns the command that rebuilds a member after its own checks; empty if this is no stack of a known system. */
     String replacement(String pod) {
-        return set().document().isGenerated()
-                        && !systems().isEmpty()
-                        && !set().claimTemplates().isEmpty()
+        return systems().stream().anyMatch(system -> system.isReplaceable().test(set()))
                 ? KubectlText.statefulstack(set().namespace(), "replace", pod) + " --delete-data"
                 : "";
     }

@@ -23,6 +23,7 @@ import dev.statefulstack.internal.model.health.LogMessage;
 import dev.statefulstack.internal.model.health.Recovery;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -549,16 +550,27 @@ public final class SystemSpec implements ServerFacts {
                 replicated,
                 recovery,
                 onceRunning,
-                this::clientServicesOf);
+                this::clientServicesOf,
+                this::isReplaceable);
+    }
+
+    /** A custom stack may run the same image, under its own name. */
+    private boolean isOfStack(Workload set, String label) {
+        return set.document().isGenerated() && (label.equals(name) || images.contains(label));
+    }
+
+    private boolean isReplaceable(Workload set) {
+        return administration != null
+                && isOfStack(set, Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME))
+                && administration.isMember(set)
+                && !set.claimTemplates().isEmpty();
     }
 
     /** Third-party manifests, custom stacks and overlays that add a name suffix have other names, or no such Service. */
     private List<String> clientServicesOf(Workload set) {
         String system = set.selector().getOrDefault(Labels.NAME, "");
         String group = set.serviceName().replaceFirst("-headless$", "");
-        return set.document().isGenerated()
-                        && (system.equals(name) || images.contains(system))
-                        && !group.equals(set.serviceName())
+        return isOfStack(set, system) && !group.equals(set.serviceName())
                 ? clientServices.apply(set, group)
                 : List.of();
     }

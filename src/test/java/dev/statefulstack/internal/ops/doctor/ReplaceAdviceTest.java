@@ -1,0 +1,59 @@
+package dev.statefulstack.internal.ops.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.stack.ServerBase;
+import org.junit.jupiter.api.Test;
+
+/** {@code doctor} advises {@code replace} where that command works, and elsewhere the manual steps. */
+class ReplaceAdviceTest {
+    private static final String REPLACE = "statefulstack replace db-2 -n production --delete-data";
+
+    private static SavedState state(String system, String... more) {
+        String set = States.SET
+                .replace("x:1", "zookeeper:3.9.4")
+                .replace(
+                        "production}",
+                        "production, labels: {app.kubernetes.io/managed-by: statefulstack, app.kubernetes.io/name: "
+                                + system + "}}")
+                .replace("status: {}", "  volumeClaimTemplates: [{metadata: {name: data}}]\nstatus: {}");
+        return SavedState.of(set, States.ready(0), States.ready(1), String.join("", more))
+                .readAt(States.at("10:00:00"));
+    }
+
+    private static String ofCorruptMember(String system) {
+        return state(system, States.crashing(2))
+                .log("db-2", "No snapshot found, but there are log entries. Something is broken!\n")
+                .diagnosis();
+    }
+
+    @Test
+    void aCorruptMemberOfAStackIsReplaced() {
+        assertThat(ofCorruptMember("zookeeper")).contains(REPLACE);
+    }
+
+    @Test
+    void aCustomStackWithTheSameImageGetsTheManualSteps() {
+        assertThat(ofCorruptMember("db")).contains("delete db-2 and its PVCs").doesNotContain("statefulstack replace");
+    }
+
+    @Test
+    void theMembersOfEverySystemCanBeReplaced() {
+        assertThat(Systems.WITH_STACKS).allSatisfy(known -> {
+            String yaml = ((ServerBase<?>) known.stack().apply("db"))
+                    .namespace("shop")
+                    .replicas(3)
+                    .secure()
+                    .yaml();
+            assertThat(Workload.statefulSetsIn(Snapshot.ofText("", yaml).documents()))
+                    .as(known.name())
+                    .isNotEmpty()
+                    .allMatch(set -> Systems.diagnostics().stream()
+                            .anyMatch(system -> system.owns().test(set)
+                                    && system.isReplaceable().test(set)));
+        });
+    }
+}
