@@ -1294,18 +1294,18 @@ data:
       "panels": [
         {"title": "Pods ready","targets": [{"expr": "(kube_statefulset_status_replicas_ready{namespace=\"production\",statefulset=~\"shop\"} or kube_deployment_status_replicas_ready{namespace=\"production\",deployment=~\"shop-pooler\"})","legendFormat": "{{statefulset}}{{deployment}}","refId": "A"}],"id": 1,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
         {"title": "Disk used","targets": [{"expr": "1 - kubelet_volume_stats_available_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-shop-[0-9]+\"}\n/ kubelet_volume_stats_capacity_bytes{namespace=\"production\",persistentvolumeclaim=~\"data-shop-[0-9]+\"}","legendFormat": "{{persistentvolumeclaim}}","refId": "A"}],"id": 2,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
-        {"title": "Primary","targets": [{"expr": "sum by (pod) (patroni_primary{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
-        {"title": "Replication lag","targets": [{"expr": "sum by (pod) (clamp_min(scalar(max(patroni_xlog_location{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})) - patroni_xlog_replayed_location{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"}, 0) * patroni_replica{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
-        {"title": "Connections, of max_connections","targets": [{"expr": "sum by (pod) (pg_stat_database_numbackends{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"}) / max by (pod) (pg_settings_max_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 5,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
-        {"title": "Commits","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_commit{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 6,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
-        {"title": "Rollbacks","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_rollback{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 7,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
-        {"title": "Longest transaction","targets": [{"expr": "max by (datname) (pg_stat_activity_max_tx_duration{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 8,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "s","min": 0},"overrides": []}},
-        {"title": "Locks","targets": [{"expr": "sum by (mode) (pg_locks_count{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{mode}}","refId": "A"}],"id": 9,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
-        {"title": "Blocks that were not in shared_buffers","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_blks_read{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 10,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
-        {"title": "Size of databases","targets": [{"expr": "max by (datname) (pg_database_size_bytes{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 11,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
-        {"title": "Size of the WAL","targets": [{"expr": "sum by (pod) (pg_wal_size_bytes{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 12,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
-        {"title": "Clients of the pooler","targets": [{"expr": "sum by (database) (pgbouncer_pools_client_active_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{database}}","refId": "A"}],"id": 13,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 32,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
-        {"title": "Clients that wait in the pooler","targets": [{"expr": "sum by (database) (pgbouncer_pools_client_waiting_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe\"})","legendFormat": "{{database}}","refId": "A"}],"id": 14,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 32,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}}
+        {"title": "Primary","targets": [{"expr": "sum by (pod) (patroni_primary{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 3,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 0,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Replication lag","targets": [{"expr": "sum by (pod) (clamp_min(scalar(max(patroni_xlog_location{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})) - patroni_xlog_replayed_location{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"}, 0) * patroni_replica{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 4,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Connections, of max_connections","targets": [{"expr": "sum by (pod) (pg_stat_database_numbackends{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"}) / max by (pod) (pg_settings_max_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 5,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "percentunit","min": 0},"overrides": []}},
+        {"title": "Commits","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_commit{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 6,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 8,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Rollbacks","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_xact_rollback{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 7,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Longest transaction","targets": [{"expr": "max by (datname) (pg_stat_activity_max_tx_duration{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 8,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "s","min": 0},"overrides": []}},
+        {"title": "Locks","targets": [{"expr": "sum by (mode) (pg_locks_count{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})","legendFormat": "{{mode}}","refId": "A"}],"id": 9,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 16,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Blocks that were not in shared_buffers","targets": [{"expr": "sum by (datname) (rate(pg_stat_database_blks_read{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\",datname!~\"template.*\"}[$__rate_interval]))","legendFormat": "{{datname}}","refId": "A"}],"id": 10,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "ops","min": 0},"overrides": []}},
+        {"title": "Size of databases","targets": [{"expr": "max by (datname) (pg_database_size_bytes{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\",datname!~\"template.*\"})","legendFormat": "{{datname}}","refId": "A"}],"id": 11,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Size of the WAL","targets": [{"expr": "sum by (pod) (pg_wal_size_bytes{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})","legendFormat": "{{pod}}","refId": "A"}],"id": 12,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 16,"y": 24,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "bytes","min": 0},"overrides": []}},
+        {"title": "Clients of the pooler","targets": [{"expr": "sum by (database) (pgbouncer_pools_client_active_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})","legendFormat": "{{database}}","refId": "A"}],"id": 13,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 0,"y": 32,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}},
+        {"title": "Clients that wait in the pooler","targets": [{"expr": "sum by (database) (pgbouncer_pools_client_waiting_connections{namespace=\"production\",service=~\"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe\"})","legendFormat": "{{database}}","refId": "A"}],"id": 14,"type": "timeseries","datasource": {"type": "prometheus","uid": "$datasource"},"gridPos": {"x": 8,"y": 32,"w": 8,"h": 8},"fieldConfig": {"defaults": {"unit": "short","min": 0},"overrides": []}}
       ]
     }
 ---
@@ -1425,7 +1425,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: shop-pooler-metrics
+  name: shop-pooler-headless
   namespace: production
   labels:
     app.kubernetes.io/component: pooler
@@ -2613,12 +2613,12 @@ spec:
         summary: "production/shop: Prometheus cannot scrape a pod or kube-state-metrics."
       alert: PostgreSQLMetricsMissing
       expr: |-
-        probe_success{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} == 0
+        probe_success{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"} == 0
         or absent(up{namespace="production",service="shop-headless"})
-        or absent(up{namespace="production",service="shop-pooler-metrics"})
+        or absent(up{namespace="production",service="shop-pooler-headless"})
         or absent(up{namespace="production",service="shop-metrics"})
         or absent(up{namespace="production",service="shop-tls-probe"})
-        or up{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} == 0
+        or up{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"} == 0
         or absent((kube_statefulset_replicas{namespace="production",statefulset=~"shop"} or kube_deployment_spec_replicas{namespace="production",deployment=~"shop-pooler"}))
       for: 15m
     - labels:
@@ -2657,7 +2657,7 @@ spec:
         description: "Clients will reject it. Renew the certificate in its Secret, for example with statefulstack secrets --renew. If the Secret is already up to date, restart the pods. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/shop: A server's TLS certificate expires in less than 30 days."
       alert: PostgreSQLCertificateEndsSoon
-      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}[15m])) - time() < 30 * 86400
+      expr: min by (namespace) (min_over_time(probe_ssl_earliest_cert_expiry{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"}[15m])) - time() < 30 * 86400
       for: 15m
     - labels:
         namespace: production
@@ -2668,8 +2668,8 @@ spec:
         summary: "production/shop: No member is the primary."
       alert: PostgreSQLNoPrimary
       expr: |-
-        sum(patroni_primary{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}) == 0
-        unless on () (up{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe",service=~".*-headless"} == 0 and on (namespace, pod) kube_pod_status_ready{condition="true"} == 1)
+        sum(patroni_primary{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"}) == 0
+        unless on () (up{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe",service=~".*-headless"} == 0 and on (namespace, pod) kube_pod_status_ready{condition="true"} == 1)
       for: 2m
     - labels:
         namespace: production
@@ -2680,8 +2680,8 @@ spec:
         summary: "production/shop: {{ $labels.pod }} does not stream from the primary, or is more than 64 MB behind."
       alert: PostgreSQLReplicaBehind
       expr: |-
-        (patroni_replica{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} > patroni_postgres_streaming{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}
-        or scalar(max(patroni_xlog_location{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"})) - (patroni_xlog_replayed_location{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} > 0) > 64 * 2^20)
+        (patroni_replica{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"} > patroni_postgres_streaming{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"}
+        or scalar(max(patroni_xlog_location{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"})) - (patroni_xlog_replayed_location{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"} > 0) > 64 * 2^20)
         unless on () (time() - kube_pod_created{namespace="production",pod=~"shop-[0-9]+|shop-pooler-[^-]+-[^-]{5}"} < 15 * 60)
       for: 10m
     - labels:
@@ -2692,7 +2692,7 @@ spec:
         description: "At the limit, new connections are rejected. Shrink the applications' connection pools. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/shop: More than 80% of max_connections are in use."
       alert: PostgreSQLConnectionsNearlyUsed
-      expr: sum by (pod) (pg_stat_database_numbackends{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"}) > 0.8
+      expr: sum by (pod) (pg_stat_database_numbackends{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"}) > 0.8
       for: 5m
     - labels:
         namespace: production
@@ -2702,7 +2702,7 @@ spec:
         description: "Clients may be unable to connect too. Check that the stack's Job has created the user monitoring. If its password was rotated, run the CronJob, and delete this pod. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/shop: The exporter {{ $labels.pod }} cannot log in."
       alert: PostgreSQLLoginFails
-      expr: pg_up{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} == 0
+      expr: pg_up{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"} == 0
       for: 10m
     - labels:
         namespace: production
@@ -2712,5 +2712,5 @@ spec:
         description: "Their queries are slow or time out. Look for long transactions, or raise default_pool_size with .poolerConfig(...). To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/shop: Clients of {{ $labels.database }} wait for a connection in the pooler."
       alert: PostgreSQLPoolExhausted
-      expr: pgbouncer_pools_client_maxwait_seconds{namespace="production",service=~"shop-headless|shop-pooler-metrics|shop-metrics|shop-tls-probe"} > 1
+      expr: pgbouncer_pools_client_maxwait_seconds{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"} > 1
       for: 5m

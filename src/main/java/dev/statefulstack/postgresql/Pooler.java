@@ -3,6 +3,7 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
+import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.SecurePaths;
@@ -100,7 +101,7 @@ record Pooler(Settings settings) {
         return settings.monitoring() == null
                 ? plan
                 : plan.withService(new ServicePlan(
-                        name(settings.name()) + "-metrics",
+                        Identity.headless(name(settings.name())),
                         ServicePlan.Kind.BACKENDS,
                         group.identity().role(),
                         Port.withRole(group.ports(), Port.Role.METRICS)));
