@@ -95,7 +95,7 @@ class SecretsClusterTest {
         Result result = run("""
                 kubectl proxy --port=0 --api-prefix=/k8s/clusters/c-abc/ >proxy.log &
                 trap "kill $!" EXIT
-                until grep -q Starting proxy.log; do kill -0 $!; sleep 0.1; done
+                until grep -qs Starting proxy.log; do kill -0 $!; sleep 0.1; done
                 export KUBECONFIG=$PWD/kubeconfig
                 kubectl config set-cluster proxy --server="http://$(grep -o '127[0-9.:]*' proxy.log)/k8s/clusters/c-abc"
                 kubectl config set-context proxy --cluster=proxy

@@ -46,7 +46,7 @@ final class Applies {
         return """
                 : >killed.log
                 %s >killed.log 2>&1 &
-                until grep -qE '^ *[0-9]+:[0-9]+ .*(%s)' killed.log; do
+                until grep -qsE '^ *[0-9]+:[0-9]+ .*(%s)' killed.log; do
                   kill -0 $! || { cat killed.log; exit 1; }
                   sleep 0.2
                 done

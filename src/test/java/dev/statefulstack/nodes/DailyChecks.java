@@ -146,7 +146,7 @@ final class DailyChecks {
             %sdev.statefulstack.Main port-forward %s >forward.out &
             forward=$!
             trap 'cat forward.out; kill $forward' EXIT
-            until grep -q '^ca:' forward.out; do kill -0 $forward; sleep 0.2; done
+            until grep -qs '^ca:' forward.out; do kill -0 $forward; sleep 0.2; done
             url=$(field url | head -n 1) client=$(field client) ca=$(field ca)
             [[ $url =~ ([a-z0-9.-]+):([0-9]+) ]]
             host=${BASH_REMATCH[1]} port=${BASH_REMATCH[2]}
