@@ -6,7 +6,8 @@
 #   s3.sh list PATH        prints the names of all objects below that path of the bucket
 #   s3.sh damage NAME...   changes bytes in these objects
 set -euo pipefail
-programs=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/seaweedfs-4.18
+# 4.18 keeps reading its log while it is idle. Source: seaweedfs/seaweedfs pull request 9039.
+programs=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/seaweedfs-4.09
 # SeaweedFS names its sockets in /tmp after its ports, so the servers of two clusters would reach each other.
 port=$((12000 + $(cksum <<<"${KUBECONFIG-}" | cut -d' ' -f1) % 1900 * 4))
 master=127.0.0.1:$port filer=http://127.0.0.1:$((port + 2))
@@ -17,7 +18,7 @@ install() {
   flock 9
   if [ ! -x "$programs/bin/weed" ]; then
     command -v micromamba >/dev/null || { echo 'the tests of backups need micromamba, to install SeaweedFS' >&2; exit 1; }
-    micromamba create --quiet --yes --prefix "$programs" --channel conda-forge seaweedfs=4.18 >&2
+    micromamba create --quiet --yes --prefix "$programs" --channel conda-forge seaweedfs=4.09 >&2
   fi
   echo "$programs/bin"
 }
