@@ -1770,6 +1770,9 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
 spec:
   backoffLimit: 20
   template:

@@ -327,6 +327,9 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
 spec:
   backoffLimit: 20
   template:
@@ -396,6 +399,9 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
 spec:
   backoffLimit: 20
   template:

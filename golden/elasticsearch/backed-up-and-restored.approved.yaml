@@ -1689,6 +1689,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -1856,6 +1858,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -2040,6 +2044,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20

@@ -851,6 +851,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20

@@ -1049,6 +1049,9 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
 spec:
   backoffLimit: 20
   template:
@@ -1212,6 +1215,9 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
 spec:
   backoffLimit: 20
   template:

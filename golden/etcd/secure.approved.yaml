@@ -550,6 +550,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20

@@ -648,6 +648,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
 spec:
   backoffLimit: 20

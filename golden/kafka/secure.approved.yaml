@@ -1475,6 +1475,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/secure: "true"
 spec:

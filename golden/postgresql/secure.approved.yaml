@@ -1376,6 +1376,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20

@@ -1408,6 +1408,9 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
 spec:
   backoffLimit: 20
   template:

@@ -767,6 +767,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20

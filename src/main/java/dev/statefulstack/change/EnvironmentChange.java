@@ -169,23 +169,4 @@ public final class EnvironmentChange {
                 "annotations." + Labels.ENVIRONMENT + ": new: " + environment
                         + (pairs.size() == 1 ? "" : "; also on " + Counts.of(pairs.size() - 1, "other object"))));
     }
-
-    /** Returns the manifests as commit 9945a91a generated them, whose objects record no environment. */
-    public static Snapshot withoutEnvironment(Snapshot manifests) {
-        return manifests.with(manifests.documents().stream()
-                .map(EnvironmentChange::withoutEnvironment)
-                .toList());
-    }
-
-    private static Document withoutEnvironment(Document document) {
-        if (!(document.root().get("metadata") instanceof MapNode metadata)
-                || !(metadata.get("annotations") instanceof MapNode annotations)
-                || annotations.get(Labels.ENVIRONMENT) == null) {
-            return document;
-        }
-        MapNode rest = annotations.with(Labels.ENVIRONMENT, null);
-        MapNode root = document.root()
-                .with("metadata", metadata.with("annotations", rest.entries().isEmpty() ? null : rest));
-        return new Document(root, document.origin(), document.namespace(), document.kustomized());
-    }
 }

@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Pruning;
 import dev.statefulstack.internal.model.resources.ModelWalker;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.ConfigData;
@@ -13,7 +14,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Gives Jobs and CronJobs their final names. Edits refer to them by the name without a checksum.
@@ -34,6 +37,9 @@ final class JobNames {
                 && isTask(name, plan)) {
             String files = plan.labels().podAnnotations().getOrDefault(Labels.CONFIG_CHECKSUM, "");
             complete = name(name, Names.LABEL, files, YamlWriter.write(List.of(template)));
+            Map<String, String> annotations = new LinkedHashMap<>(Nodes.strings(root, "metadata", "annotations"));
+            annotations.putAll(Pruning.ofJob(annotations));
+            resource.getMetadata().setAnnotations(annotations);
         } else if (resource instanceof CronJob && isTask(name, plan)) {
             complete = ofCronJob(name);
         }

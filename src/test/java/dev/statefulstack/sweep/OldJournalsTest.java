@@ -69,4 +69,23 @@ class OldJournalsTest {
         assertThat(partial.run(cluster, cluster).output()).contains("add --prune to continue it");
         assertThat(whole.run(cluster, cluster).output()).containsSubsequence("continues at step 2", "applied");
     }
+
+    @Test
+    void aProcedureContinuesAlthoughItsJobsHaveGotAnnotations() {
+        EtcdStack etcd = StatefulStack.etcd("etcd").namespace("shop").secure();
+        String yaml = etcd.storage("20Gi").yaml();
+        String former = yaml.replaceAll("(?m)^.*IgnoreExtraneous\n.*/force: enabled\n", "")
+                .replaceAll("(?m)^  annotations:\n(?!    )", "");
+        assertThat(former).isNotEqualTo(yaml);
+        Procedure begun = Procedure.apply("", etcd.storage("10Gi").yaml(), former);
+        SimulatedCluster cluster = begun.start();
+        begun.run(
+                (timeout, input, words) -> words.contains("--cascade=orphan")
+                        ? SimulatedCluster.error("refused")
+                        : cluster.run(timeout, input, words),
+                cluster);
+
+        assertThat(Procedure.apply("", "", yaml).run(cluster, cluster).output())
+                .containsSubsequence("continues at step", "applied");
+    }
 }

@@ -47,18 +47,19 @@ final class Jobs {
         spec.setBackoffLimit(RETRIES);
         spec.setTemplate(template);
         ObjectMeta metadata = factory.metadata(Task.name(plan.labels().stack(), task.purpose()), PodRole.ALL);
+        // Argo CD waits for a Job before the next wave, and the Job waits for the servers.
+        // A failed CronJob would stop the sync before the servers, and so their repair.
+        int wave = plan.groups().stream().mapToInt(Group::wave).max().orElse(0);
+        if (wave > 0) {
+            Map<String, String> annotations = metadata.getAnnotations();
+            annotations.put(SyncWave.ANNOTATION, Integer.toString(SyncWave.of(annotations) + wave));
+        }
         if (task.schedule() != null) {
             CronJob job = cronJob(metadata, task.schedule(), template(spec));
             if (task.isBackup()) {
                 asBackup(job.getSpec(), !task.storage().claims().isEmpty());
             }
             return job;
-        }
-        // Argo CD waits for a Job before the next wave, and the Job waits for the servers.
-        int wave = plan.groups().stream().mapToInt(Group::wave).max().orElse(0);
-        if (wave > 0) {
-            Map<String, String> annotations = metadata.getAnnotations();
-            annotations.put(SyncWave.ANNOTATION, Integer.toString(SyncWave.of(annotations) + wave));
         }
         Job job = new Job();
         job.setMetadata(metadata);

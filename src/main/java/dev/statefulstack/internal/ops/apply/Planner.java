@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.EnvironmentChange;
+import dev.statefulstack.change.FormerManifests;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
@@ -73,8 +74,8 @@ final class Planner {
     /** Returns null if the entry is for other manifests, cannot be trusted, or no longer describes the cluster. */
     private @Nullable Proposal resume(Survey survey, Document entry, Options options) {
         if (!Journal.isFor(entry, target)) {
-            // The procedure finishes as it began, and the next apply records the environment.
-            Target former = new Target(EnvironmentChange.withoutEnvironment(target.manifests()));
+            // The procedure finishes as it began, and the next apply adds the annotations.
+            Target former = new Target(FormerManifests.of(target.manifests()));
             return Journal.isFor(entry, former)
                             && EnvironmentChange.mismatches(survey.objects().documents(), target.documents())
                                     .isEmpty()

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.cluster;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -135,9 +136,7 @@ public final class Waiter {
             }
             if (status.hasFailed()) {
                 Document job = status.live();
-                throw StoppedException.failedIn(
-                        List.of(job.namespace()),
-                        job + " has failed. Read its log, and delete the Job so that apply creates it again");
+                throw StoppedException.failedIn(List.of(job.namespace()), job + " has failed. " + repair(job));
             }
             found.add(WorkloadStatus.resource(status.live()));
             isDone &= test.test(status);
@@ -160,6 +159,17 @@ public final class Waiter {
                 ? new Poll(isDone, readiness)
                 : Poll.pending(
                         readiness + (readiness.isEmpty() ? "" : "; ") + "not found: " + String.join(", ", absent));
+    }
+
+    /** With {@code OnFailure}, the pod is deleted at the backoff limit. Source: Kubernetes documentation, Jobs, pod backoff failure policy. */
+    private static String repair(Document job) {
+        String logs = "kubectl -n " + job.namespace() + " logs job/" + job.name();
+        return Nodes.text(job.root(), "spec", "template", "spec", "restartPolicy")
+                        .equals("OnFailure")
+                ? "Kubernetes has deleted its pod with the log\n  fix: delete the Job so that apply creates it again, and meanwhile read "
+                        + logs
+                : "Its pods have the cause\n  fix: read " + logs
+                        + ", and delete the Job so that apply creates it again";
     }
 
     /** A manifest without a namespace is in that of the context. */
