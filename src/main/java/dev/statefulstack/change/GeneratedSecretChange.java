@@ -8,7 +8,9 @@ import dev.statefulstack.internal.model.manifest.PasswordGenerators;
 import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Changes of the objects by which the External Secrets Operator and cert-manager generate Secrets. */
@@ -23,22 +25,33 @@ final class GeneratedSecretChange {
             "cert-manager overwrites the Secret with a certificate of a new CA, which clients and running members do not trust",
             "statefulstack");
 
+    static final Rule BECOMES_IMMUTABLE = Rule.warning(
+            "secret-becomes-immutable",
+            "the External Secrets Operator keeps the values of an existing Secret but makes it immutable, so secrets --rotate no longer works",
+            "external-secrets/external-secrets pkg/controllers/externalsecret/externalsecret_controller.go");
+
     private GeneratedSecretChange() {}
 
     static void check(Versions versions, Verdicts verdicts) {
         PasswordGenerators before = new PasswordGenerators(versions.before().all());
         PasswordGenerators after = new PasswordGenerators(versions.after().all());
         Set<String> newCas = new HashSet<>();
+        List<Pair> immutable = new ArrayList<>();
         for (Pair pair : versions.pairs()) {
             Document old = pair.before();
             Document now = pair.after();
             if (old != null && now != null && PasswordGenerators.isImmutable(old)) {
                 newKeys(pair, before.keys(old), after.keys(now), verdicts);
+            } else if (now != null && PasswordGenerators.generates(now) && PasswordGenerators.isImmutable(now)) {
+                immutable.add(pair);
             } else if (old == null
                     && pair.kind().equals("Issuer")
                     && Nodes.find(pair.document().root(), "spec", "ca") != null) {
                 newCas.add(pair.namespace() + "/" + pair.name());
             }
+        }
+        if (!immutable.isEmpty()) {
+            endedRotations(immutable, secretsIn(Workload.in(versions.before().all())), verdicts);
         }
         if (!newCas.isEmpty()) {
             replacedCertificates(versions, newCas, verdicts);
@@ -58,13 +71,32 @@ final class GeneratedSecretChange {
         }
     }
 
-    private static void replacedCertificates(Versions versions, Set<String> newCas, Verdicts verdicts) {
+    private static void endedRotations(List<Pair> immutable, Set<String> inUse, Verdicts verdicts) {
+        for (Pair pair : immutable) {
+            String secret = Secrets.providedBy(pair.document());
+            if (inUse.contains(pair.namespace() + "/" + secret)) {
+                verdicts.add(
+                        Effect.IN_PLACE,
+                        BECOMES_IMMUTABLE,
+                        pair.spot("spec", "target"),
+                        "the Secret " + secret + " becomes immutable",
+                        "to keep secrets --rotate, leave out .externalSecrets()");
+            }
+        }
+    }
+
+    private static Set<String> secretsIn(List<Workload> workloads) {
         Set<String> inUse = new HashSet<>();
-        for (Workload set : Workload.statefulSetsIn(versions.before().all())) {
+        for (Workload set : workloads) {
             PodReferences.in(set.template(), ValueSource.SECRET)
                     .keySet()
                     .forEach(secret -> inUse.add(set.namespace() + "/" + secret));
         }
+        return inUse;
+    }
+
+    private static void replacedCertificates(Versions versions, Set<String> newCas, Verdicts verdicts) {
+        Set<String> inUse = secretsIn(Workload.statefulSetsIn(versions.before().all()));
         for (Pair pair : versions.pairs()) {
             Document document = pair.document();
             String secret = Secrets.providedBy(document);

@@ -118,7 +118,8 @@ public final class Checklist {
 
     private static String operator(String apiVersion) {
         return switch (group(apiVersion)) {
-            case "external-secrets.io", "generators.external-secrets.io" -> "the External Secrets Operator";
+            case "external-secrets.io", "generators.external-secrets.io" ->
+                "the External Secrets Operator 1.1.1 or later";
             case "cert-manager.io" -> "cert-manager";
             case "monitoring.coreos.com" -> "the Prometheus Operator";
             default -> "the operator for " + apiVersion;

@@ -38,7 +38,8 @@ class ExternalSecretsTest {
         assertThat(generated.requirements())
                 .extracting(Requirement::kind)
                 .doesNotContain(Requirement.Kind.SECRET, Requirement.Kind.ISSUER);
-        assertThat(generated.requirements().toString()).contains("the External Secrets Operator", "cert-manager");
+        assertThat(generated.requirements().toString())
+                .contains("the External Secrets Operator 1.1.1 or later", "cert-manager");
     }
 
     @Test
@@ -74,6 +75,10 @@ class ExternalSecretsTest {
         Environment tls = Environment.only(KAFKA.tls("kafka-tls"));
         assertThat(plan(tls, tls.externalSecrets())).contains("secret-certificate-replaced");
         Environment passwords = Environment.only(KAFKA.memberPasswords("members"));
-        assertThat(plan(passwords, passwords.externalSecrets())).doesNotContain("at risk");
+        assertThat(plan(passwords, passwords.externalSecrets()))
+                .contains("secret-becomes-immutable", "--rotate")
+                .doesNotContain("at risk");
+        assertThat(plan(Environment.only(KAFKA), passwords.externalSecrets()))
+                .doesNotContain("secret-becomes-immutable");
     }
 }
