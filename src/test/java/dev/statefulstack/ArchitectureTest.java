@@ -46,6 +46,7 @@ class ArchitectureTest {
             "diagram",
             "change",
             "live",
+            "gitops",
             "daily",
             "doctor",
             "secrets",
@@ -144,6 +145,10 @@ class ArchitectureTest {
             onlyUses("doctor", "cluster", "action", "health", "change", "manifest", "check", "tree", "plan");
 
     @ArchTest
+    static final ArchRule gitOpsKnowsNoCommand =
+            onlyUses("gitops", "cluster", "change", "manifest", "check", "tree", "yaml", "plan");
+
+    @ArchTest
     static final ArchRule liveStacksKnowNoSystem =
             onlyUses("live", "cluster", "health", "change", "manifest", "tree", "plan");
 
@@ -151,6 +156,7 @@ class ArchitectureTest {
     static final ArchRule dailyOperationsKnowNoSystem = onlyUses(
             "daily",
             "live",
+            "gitops",
             "doctor",
             "secrets",
             "cluster",
@@ -171,6 +177,7 @@ class ArchitectureTest {
     static final ArchRule applyKnowsNoSystem = onlyUses(
             "apply",
             "live",
+            "gitops",
             "cluster",
             "action",
             "health",

@@ -3,6 +3,8 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.TrackingMarks;
+import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
 /** Tells whether {@code kubectl apply} of a manifest has reached a live object. */
@@ -27,11 +29,26 @@ public final class AppliedManifest {
     /** It compares what kubectl has recorded, because admission webhooks may change any field. Scaling records nothing. */
     private static boolean has(Document live, Document manifest) {
         Document applied = StoredObject.hasLastApplied(live)
-                ? new Document(StoredObject.of(live).applied(), "")
+                ? new Document(TrackingMarks.without(of(live)), "")
                 : new StoredObject(live, manifest.root()).over(null);
         String replicas = manifest.kind().equals("StatefulSet") ? Nodes.text(manifest.root(), "spec", "replicas") : "";
         return (replicas.isEmpty() || replicas.equals(Nodes.text(live.root(), "spec", "replicas")))
-                && Comparison.of(applied, manifest).found().stream()
-                        .allMatch(difference -> difference.startsWith("metadata", "namespace"));
+                && areEqual(applied, new Document(TrackingMarks.without(manifest.root()), "", manifest.namespace()));
+    }
+
+    /** Whether two manifests of one object differ at most in spelling, defaults, or a namespace that is left out. */
+    public static boolean areEqual(Document one, Document other) {
+        return Comparison.of(one, other).found().stream()
+                .allMatch(difference -> difference.startsWith("metadata", "namespace"));
+    }
+
+    /** Returns the fields that the last client-side or server-side apply has set; all fields if the object records neither. */
+    public static MapNode of(Document live) {
+        return StoredObject.of(live).applied();
+    }
+
+    /** Whether only server-side apply knows the object's last manifest, so that a client-side one would remove no field. */
+    public static boolean isServerSide(Document live) {
+        return !StoredObject.hasLastApplied(live) && Nodes.find(of(live), "metadata", "uid") == null;
     }
 }

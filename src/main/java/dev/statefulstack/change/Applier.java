@@ -107,7 +107,8 @@ public record Applier(Tool tool, boolean prunes) {
             return all;
         }
         all.add(new Step(
-                "Pause " + tool + ": it would apply everything at once, or undo some of these steps.",
+                "Pause " + tool + ": it would apply everything at once, or undo some of these steps."
+                        + " statefulstack apply does this for you, and runs the steps.",
                 List.of(Actions.manual(tool.pause))));
         all.add(new Step("Merge the change, and check out the merged branch.", List.of()));
         all.addAll(steps);

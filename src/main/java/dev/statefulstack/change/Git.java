@@ -77,6 +77,13 @@ final class Git {
         return text(run("the working directory", "rev-parse", "--show-prefix")).replace("\n", "");
     }
 
+    /** Fetches a commit that the clone lacks, without changing a branch or the working tree. */
+    void fetch(String commit) {
+        if (!has(commit + "^{commit}")) {
+            run(commit, "fetch", "--quiet", "--no-tags", "origin", commit);
+        }
+    }
+
     /** Whether the revision has the folder or file. */
     boolean has(String place) {
         try {

@@ -2,6 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.tree.ListNode;
@@ -37,7 +38,7 @@ record StoredObject(Document document, MapNode applied) {
             if (Nodes.text(manager, "operation").equals("Apply")
                     && Nodes.text(manager, "subresource").isEmpty()
                     && manager.get("fieldsV1") instanceof MapNode fields) {
-                applied = (MapNode) owned(root, fields);
+                applied = withIdentity(root, (MapNode) owned(root, fields));
             }
         }
         return new StoredObject(document, applied);
@@ -61,10 +62,10 @@ record StoredObject(Document document, MapNode applied) {
 
     /**
      * The object without the fields that neither the last applied manifest nor the new one sets, since an apply does not touch
-     * them. It has no source positions, because there is no file to open.
+     * them. The marks of Argo CD and Flux are no part of a manifest. It has no source positions, because there is no file to open.
      */
     Document over(@Nullable MapNode now) {
-        return new Document(named(document.root(), applied, now), "", document.namespace());
+        return new Document(named(document.root(), TrackingMarks.without(applied), now), "", document.namespace());
     }
 
     // ---- the fields that manifests set
@@ -128,6 +129,17 @@ record StoredObject(Document document, MapNode applied) {
     }
 
     // ---- what a server-side apply owns
+
+    /** Every manifest has the fields that name its object, but no manager owns them. */
+    private static MapNode withIdentity(MapNode stored, MapNode owned) {
+        MapNode metadata = owned.get("metadata") instanceof MapNode map ? map : new MapNode(List.of());
+        for (String field : List.of("name", "namespace")) {
+            metadata = metadata.withEntry(field, Nodes.find(stored, "metadata", field));
+        }
+        return owned.withEntry("apiVersion", stored.get("apiVersion"))
+                .withEntry("kind", stored.get("kind"))
+                .withEntry("metadata", metadata);
+    }
 
     /** Source: sigs.k8s.io/structured-merge-diff, fieldpath/serialize.go and serialize-pe.go. */
     private static Node owned(Node stored, MapNode fields) {

@@ -21,7 +21,7 @@ abstract class ProcedureMojoBase extends ClusterMojoBase {
     @Parameter(property = "statefulstack.skipHealthChecks", defaultValue = "false")
     private boolean skipHealthChecks;
 
-    /** Changes objects that Argo CD or Flux manage. Pause the tool first. */
+    /** Does not suspend or resume Argo CD or Flux. Suspend the tool yourself first. */
     @Parameter(property = "statefulstack.ignoreGitops", defaultValue = "false")
     private boolean ignoreGitops;
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
+import dev.statefulstack.change.Applier;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.ops.backups.Backups;
@@ -96,6 +97,8 @@ class FaultSweepTest {
                                 "larger volumes",
                                 ETCD.storage("10Gi").yaml(),
                                 ETCD.storage("20Gi").cpu("2").yaml()),
+                        Reconciled.apply(Applier.Tool.ARGOCD, Reconciled.AFTER),
+                        Reconciled.apply(Applier.Tool.FLUX, Reconciled.AFTER),
                         apply("full stop", ZK.yaml(), ZK.replicas(4).yaml(), "sts-even-voters"),
                         apply("new login", SECURE.yaml(), WITH_CLIENT),
                         apply("stop", ETCD.yaml(), stopped(ETCD), "sts-stopped"),

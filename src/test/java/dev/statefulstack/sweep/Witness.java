@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Witness {
     /** What commands keep for themselves: the lock, the journal, and Jobs with their own names. */
     private static final Pattern OWN = Pattern.compile(
-            ".*/statefulstack-(apply|restart|replace|rebalance).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
+            ".*/statefulstack-(apply|restart|replace|rebalance|suspended).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
 
     /** The keys of the objects that commands have deleted, apart from their own. */
     final Set<String> deleted = new TreeSet<>();
@@ -48,6 +48,9 @@ final class Witness {
     }
 
     void writes(ObjectNode stored, ObjectNode now) {
+        if (text(now, "/kind").equals("StatefulSet") && Reconciled.isRunning(store)) {
+            unsafe.add("a GitOps tool would revert " + Store.key(now));
+        }
         ObjectNode old = stored == null ? orphaned.remove(Store.key(now)) : stored;
         if (Volumes.policy(now).equals("Delete") && !isAvailable(Volumes.pod(text(now, "/spec/claimRef/name")))) {
             unsafe.add("releasing " + name(now) + " before its member has caught up");
@@ -146,7 +149,7 @@ final class Witness {
                         .anyMatch(pod -> servers.secretsOf(pod).containsValue(servers.password))));
         store.objects.forEach((key, object) -> {
             // A Lease that a killed run leaves expires, and a finished Job from a CronJob is history.
-            boolean isJournal = key.matches(".*/statefulstack-(apply|restart|replace|rebalance)-.*");
+            boolean isJournal = key.matches(".*/statefulstack-(apply|restart|replace|rebalance|suspended)-.*");
             boolean isHistory =
                     key.startsWith("job/") && object.path("metadata").has("ownerReferences");
             if (isJournal || !(OWN.matcher(key).matches() || isHistory)) {

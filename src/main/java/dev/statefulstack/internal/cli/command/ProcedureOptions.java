@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 final class ProcedureOptions extends DisruptionOptions {
     @Option(
             names = "--ignore-gitops",
-            description = "Changes objects that Argo CD or Flux manage. Pause the tool first.")
+            description = "Does not suspend or resume Argo CD or Flux. Suspend the tool yourself first.")
     private boolean ignoreGitOps;
 
     @Override

@@ -102,6 +102,11 @@ public final class Placeholders {
         return texts.stream().anyMatch(text -> text.startsWith("ENC[") || text.startsWith("<"));
     }
 
+    /** Whether a Kustomization with {@code postBuild} replaces variables in the manifest. */
+    public boolean areSubstitutedByFlux() {
+        return substitutes;
+    }
+
     private void addVariables(Node node) {
         if (node instanceof ListNode list) {
             list.items().forEach(this::addVariables);

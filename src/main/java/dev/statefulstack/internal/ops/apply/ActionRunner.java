@@ -15,6 +15,7 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.gitops.GitOps;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.Quantities;
 import java.math.BigDecimal;
@@ -153,7 +154,7 @@ final class ActionRunner {
 
     private void call(Action action, Operation.Call call) {
         CallEffect effect = new CallEffect(kube, action.namespace(), call.arguments());
-        Kube.Result result = kubectl(action, "", repeatable(call.arguments()));
+        Kube.Result result = kubectl(action, "", completed(call.arguments()));
         if (effect.isRead()) {
             outcomes.outcome(action, result);
             return;
@@ -176,9 +177,14 @@ final class ActionRunner {
         waiter.until(timeout, List.of(action.namespace()), condition);
     }
 
-    /** An interrupted run may have deleted the object already. */
-    private static List<String> repeatable(List<String> arguments) {
-        return arguments.get(0).equals("delete") ? Actions.concat(arguments, List.of("--ignore-not-found")) : arguments;
+    /** An interrupted run may have deleted the object already, and a resumed Flux would undo a restart with another one. */
+    private static List<String> completed(List<String> arguments) {
+        return switch (arguments.get(0)) {
+            case "delete" -> Actions.concat(arguments, List.of("--ignore-not-found"));
+            case "rollout" ->
+                Actions.concat(arguments, arguments.get(1).equals("restart") ? List.of(GitOps.FLUX_KEEPS) : List.of());
+            default -> arguments;
+        };
     }
 
     private Kube.Result kubectl(Action action, String input, List<String> arguments) {

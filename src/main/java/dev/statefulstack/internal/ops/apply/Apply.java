@@ -75,19 +75,39 @@ public final class Apply {
                 new Certificates(secrets.certificates(target.documents()), proposal, systems, options);
 
         out.print(new Preview(proposal, secrets, certificates, options, cluster.context()).text(hasDetails));
+        Suspension suspension = new Suspension(cluster, target, "apply");
+        if (!options.ignoresGitOps()) {
+            suspension.continueEarlier();
+        }
         if (proposal.isEmpty()
                 && certificates.isEmpty()
+                && suspension.isEmpty()
                 && secrets.in(State.MISSING, State.MANUAL, State.REFUSED).isEmpty()) {
             return;
         }
         proposal.check(options);
+        if (!options.ignoresGitOps() && hasSteps(proposal, secrets)) {
+            suspension.add(survey.managedObjects());
+        }
         check(secrets);
         certificates.check();
+        out.print(suspension.text(hasSteps(proposal, secrets)));
         out.flush();
         if (!user.approves()) {
             throw StoppedException.paused("nothing was changed. To apply the plan, answer yes or add --yes");
         }
-        execute(proposal, planner, secrets, certificates);
+        Session session = new Session(cluster, diagnostics, options, user, out);
+        survey.missingNamespaces().forEach(namespace -> createNamespace(namespace, session.log));
+        planner.checkNewNamespaces(survey.missingNamespaces());
+        session.locked(target.namespaces(), () -> {
+            suspension.around(
+                    session, hasSteps(proposal, secrets), () -> execute(session, proposal, secrets, certificates));
+            session.log.heading("applied");
+        });
+    }
+
+    private static boolean hasSteps(Proposal proposal, SecretPlan secrets) {
+        return !proposal.isEmpty() || !secrets.in(State.MISSING).isEmpty();
     }
 
     private static void check(SecretPlan secrets) {
@@ -101,27 +121,21 @@ public final class Apply {
         }
     }
 
-    private void execute(Proposal proposal, Planner planner, SecretPlan secrets, Certificates certificates) {
-        Session session = new Session(cluster, diagnostics, options, user, out);
-        ProgressLog log = session.log;
+    private void execute(Session session, Proposal proposal, SecretPlan secrets, Certificates certificates) {
         Survey survey = proposal.survey();
-        survey.missingNamespaces().forEach(namespace -> createNamespace(namespace, log));
-        planner.checkNewNamespaces(survey.missingNamespaces());
-        session.locked(survey.target().namespaces(), () -> {
-            if (!Survey.of(cluster, kube, survey.target()).fingerprint().equals(survey.fingerprint())) {
-                throw StoppedException.failed("the cluster has changed since the plan was made, so no step was run"
-                        + "\n  fix: run the same command again");
+        if (!Survey.of(cluster, kube, survey.target()).fingerprint().equals(survey.fingerprint())) {
+            throw StoppedException.failed("the cluster has changed since the plan was made, so no step was run"
+                    + "\n  fix: run the same command again");
+        }
+        proposal.superseded().forEach(entry -> Journal.delete(kube, entry.namespace(), entry.name()));
+        secrets.create(message ->
+                KubectlText.inContext(cluster.context(), message).lines().forEach(session.log::heading));
+        certificates.around(session, () -> {
+            if (hasSteps(proposal, secrets)) {
+                LastApplied.record(cluster, survey.managedObjects());
+                new Execution(proposal, session, systems)
+                        .run(!secrets.in(State.MISSING).isEmpty());
             }
-            proposal.superseded().forEach(entry -> Journal.delete(kube, entry.namespace(), entry.name()));
-            secrets.create(message ->
-                    KubectlText.inContext(cluster.context(), message).lines().forEach(log::heading));
-            boolean hasNewSecrets = !secrets.in(State.MISSING).isEmpty();
-            certificates.around(session, () -> {
-                if (!proposal.isEmpty() || hasNewSecrets) {
-                    new Execution(proposal, session, systems).run(hasNewSecrets);
-                }
-            });
-            log.heading("applied");
         });
     }
 

@@ -40,6 +40,7 @@ final class Lock implements AutoCloseable {
     private final List<String> held = new ArrayList<>();
     private String failure = "";
     private boolean isClosed;
+    private Runnable alsoChecked = () -> {};
 
     /** @param holder unique for this run */
     Lock(Kube kube, Timer timer, String holder) {
@@ -127,6 +128,12 @@ final class Lock implements AutoCloseable {
             throw StoppedException.failed(
                     "the Lease " + NAME + " cannot be renewed, so another apply may have taken over: " + failure);
         }
+        alsoChecked.run();
+    }
+
+    /** Sets the part of {@link #check} that keeps out other writers than statefulstack, which know no Lease. */
+    synchronized void alsoCheck(Runnable check) {
+        alsoChecked = check;
     }
 
     /** Releases the Leases that are still ours. One that cannot be deleted expires. */

@@ -52,9 +52,7 @@ record Proposal(
                                 + " to the tool that does");
             }
         }
-        if (!options.ignoresGitOps()) {
-            GitOps.refuseManaged(survey.managedObjects());
-        }
+
         checkDone(options);
         checkDroppedMoves(options);
         List<String> risks = change.of(List.of(Effect.AT_RISK)).stream()

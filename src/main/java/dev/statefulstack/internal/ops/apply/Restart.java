@@ -8,9 +8,11 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.gitops.GitOps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import javax.naming.Context;
 
 /**
  * Restarts workloads, and waits until no pod of before is left.
@@ -23,9 +25,6 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
         implements Delivery {
     /** That of {@code kubectl rollout restart}, which Argo CD and {@code plan} ignore. */
     static final String STAMP = "kubectl.kubernetes.io/restartedAt";
-
-    /** Flux reverts the fields of any other manager. Source: Flux FAQ, "Why are kubectl edits rolled back by Flux?". */
-    private static final String FLUX_KEEPS = "--field-manager=flux-client-side-apply";
 
     @Override
     public String title() {
@@ -56,7 +55,7 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
         for (Workload workload : pending) {
             String template = "\"template\":{\"metadata\":{\"annotations\":{\"" + STAMP + "\":\"" + time + "\"}}}";
             String replicas = isFullStop ? ",\"replicas\":" + workload.replicas() : "";
-            actions.add(call(workload, "patch", FLUX_KEEPS, "-p", "{\"spec\":{" + template + replicas + "}}"));
+            actions.add(call(workload, "patch", GitOps.FLUX_KEEPS, "-p", "{\"spec\":{" + template + replicas + "}}"));
         }
         for (Workload workload : workloads) {
             actions.add(Actions.rolled(workload.document()));

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -99,24 +99,33 @@ public final class Rotate {
         values.check();
         List<Workload> running = new ArrayList<>();
         plan.namespaces()
-                .forEach(namespace ->
-                        running.addAll(Workload.in(kube.get(namespace, "deployments,statefulsets,daemonsets"))));
+                .forEach(namespace -> running.addAll(Workload.in(
+                        kube.get(namespace, "deployments,statefulsets,daemonsets", "--show-managed-fields"))));
         Deliveries deliveries = new Deliveries(plan, manifests, running);
         out.print(text(deliveries, false));
         Progress earlier = values.progress();
         if (earlier != null) {
             out.println("An earlier run stopped. This one continues at step " + (earlier.stage() + 1) + ".");
         }
-        check(kube, deliveries, running, options, earlier != null);
+        List<Document> stopped = check(kube, deliveries, running, earlier != null);
+        Suspension suspension = new Suspension(cluster, target, "secrets --rotate");
+        if (!stopped.isEmpty() && !options.ignoresGitOps()) {
+            suspension.continueEarlier();
+            suspension.add(stopped);
+            out.print(suspension.text(true));
+        }
         out.flush();
         if (!user.approves()) {
             throw StoppedException.paused("nothing was changed. To rotate, answer yes or add --yes");
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
-        session.locked(plan.namespaces(), () -> execute(session, values, deliveries, pauses));
+        session.locked(
+                plan.namespaces(),
+                () -> suspension.around(session, true, () -> execute(session, values, deliveries, pauses)));
     }
 
-    private void check(Kube kube, Deliveries deliveries, List<Workload> running, Options options, boolean isResumed) {
+    /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
+    private List<Document> check(Kube kube, Deliveries deliveries, List<Workload> running, boolean isResumed) {
         if (!isResumed && !Journal.entries(kube, target, plan.namespaces()).isEmpty()) {
             throw refusal("an apply of these workloads has not finished", "run statefulstack apply until it has");
         }
@@ -144,22 +153,28 @@ public final class Rotate {
                         server.document() + " is in a phase of .secure", "continue to .secure() first, or go back");
             }
         }
+        List<Document> stopped = new ArrayList<>();
         for (Stage stage : plan.stages()) {
             for (Delivery delivery : deliveries.of(stage)) {
                 if (delivery instanceof Restart restart) {
-                    restart.workloads()
-                            .forEach(each -> checkRestart(
-                                    live.getOrDefault(each.document().toString(), each), restart, options));
+                    List<Workload> restarted = restart.workloads().stream()
+                            .map(each -> live.getOrDefault(each.document().toString(), each))
+                            .toList();
+                    restarted.forEach(each -> checkRestart(each, restart));
+                    if (restart.isFullStop()) {
+                        restarted.forEach(each -> stopped.add(each.document()));
+                    }
                 }
             }
         }
+        return stopped;
     }
 
     private static Set<String> secrets(Workload set) {
         return PodReferences.in(set.template(), "Secret").keySet();
     }
 
-    private static void checkRestart(Workload live, Restart restart, Options options) {
+    private static void checkRestart(Workload live, Restart restart) {
         String byHand = "add --print-steps, and restart its pods yourself";
         if (!restart.isFullStop()) {
             if (new WorkloadStatus(live.document()).heldBack() > 0) {
@@ -170,12 +185,6 @@ public final class Rotate {
         if (live.losesVolumesWhenScaled()) {
             throw refusal(
                     live.document() + " does not keep its PVCs through a full stop", "set whenScaled to Retain first");
-        }
-        Applier.Tool tool = GitOps.manager(live.document());
-        if (tool != null && !options.ignoresGitOps()) {
-            throw refusal(
-                    tool + " would start " + live.document() + " during its full stop",
-                    "pause " + tool + ", and add --ignore-gitops");
         }
     }
 

@@ -29,6 +29,7 @@ final class Session {
 
     private final Apply.User user;
     private volatile boolean isInterrupted;
+    private volatile Runnable reminder = () -> {};
 
     Session(Cluster cluster, List<Diagnostics> diagnostics, Options options, Apply.User user, PrintStream out) {
         this.cluster = cluster;
@@ -49,6 +50,7 @@ final class Session {
             isInterrupted = true;
             lock.close();
             log.heading("interrupted; run the same command to continue");
+            reminder.run();
         });
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor();
@@ -62,12 +64,18 @@ final class Session {
             // Ctrl-C also reaches kubectl, whose failure is no fault of the cluster.
             if (!isInterrupted) {
                 e.namespaces().forEach(user::diagnose);
+                reminder.run();
             }
             throw e;
         } finally {
             background.shutdownNow();
             removeHook(onInterrupt);
         }
+    }
+
+    /** Sets what is printed last if the work fails, pauses or is interrupted. */
+    void whenUnfinished(Runnable print) {
+        reminder = print;
     }
 
     /** @param redaction hides secrets in what kubectl and the servers print */

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes two calls for each namespace. */
+/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes three calls for each namespace. */
 @Internal
 public final class Status {
     private final List<StackStatus> stacks;
@@ -80,6 +80,8 @@ public final class Status {
         private final Map<String, BackupRuns> backups = new ConcurrentHashMap<>();
         private final Map<String, PublicCertificates> certificates = new ConcurrentHashMap<>();
 
+        private final Map<String, Suspensions> suspensions = new ConcurrentHashMap<>();
+
         Reader(Kube kube, List<LiveStack> live, Knowledge systems, Duration timeout, Instant now) {
             this.kube = kube;
             this.live = live;
@@ -100,6 +102,7 @@ public final class Status {
                         .filter(stack -> stack.namespace().equals(namespace))
                         .flatMap(stack -> stack.sets().stream())
                         .toList();
+                reads.add(() -> suspensions.put(namespace, Suspensions.read(kube, namespace)));
                 reads.add(() -> backups.put(namespace, new BackupRuns(kube, namespace)));
                 reads.add(() -> certificates.put(namespace, PublicCertificates.read(kube, namespace, secrets(sets))));
             }
@@ -134,6 +137,7 @@ public final class Status {
             Value<Instant> backup = lastSuccess(stack, BackupPaths.BACKUP, findings);
             Value<Instant> test = lastSuccess(stack, BackupPaths.TEST, findings);
             Value<Instant> certificate = firstExpiry(stack, findings);
+            Objects.requireNonNull(suspensions.get(stack.namespace())).check(stack, findings);
             return new StackStatus(
                     stack,
                     false,

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.secrets;
 
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
@@ -165,10 +166,10 @@ final class Secret {
         if (!certManager().isEmpty()) {
             return "cert-manager";
         }
-        if (marks.containsKey("kustomize.toolkit.fluxcd.io/name")) {
+        if (marks.containsKey(TrackingMarks.FLUX_NAME)) {
             return "Flux";
         }
-        if (marks.containsKey("argocd.argoproj.io/tracking-id")) {
+        if (marks.containsKey(TrackingMarks.ARGO_ID)) {
             return "Argo CD";
         }
         return "Helm".equals(marks.get(Labels.MANAGED_BY)) ? "Helm" : "";

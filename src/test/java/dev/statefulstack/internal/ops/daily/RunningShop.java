@@ -9,6 +9,7 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.secrets.DatedSecrets;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.stack.Environment;
 import java.time.Duration;
@@ -135,6 +136,9 @@ final class RunningShop implements Kube {
     }
 
     private String get(List<String> arguments) {
+        if (arguments.contains("configmaps")) {
+            return "";
+        }
         String secrets = arguments.stream()
                 .filter(word -> word.startsWith("secret/"))
                 .map(word -> word.replace("secret/", "") + ";" + CERTIFICATE.get("tls.crt") + ";"

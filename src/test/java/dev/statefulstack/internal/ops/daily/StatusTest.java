@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class StatusTest {
@@ -203,11 +204,11 @@ class StatusTest {
     @Test
     void callsForObjectsDoNotGrowWithTheStacksAndNoCommandRunsTwice() {
         shop.status(List.of(shop.stack("db")), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(3);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(4);
 
         shop.calls.clear();
         shop.status(shop.stacks(), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(3);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(4);
         assertThat(shop.calls)
                 .doesNotHaveDuplicates()
                 .allMatch(call -> call.matches("(?s)--namespace=shop (get|exec) .*"));
@@ -251,5 +252,28 @@ class StatusTest {
 
         assertThat(shop.stack("cache-sentinel").name()).isEqualTo("cache");
         assertThatThrownBy(() -> shop.stack("argo")).hasMessageContaining("name one of cache, db, kafka, or select");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void aSuspensionIsAProblemUntilTheToolIsResumed(boolean isSuspended, boolean isWell) {
+        shop.failing(
+                "configmaps",
+                new Kube.Result(
+                        0,
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {tool: FLUX, namespace: flux-system, name: shop, stacks: shop/db}}",
+                        ""));
+        shop.failing(
+                "kustomizations",
+                new Kube.Result(
+                        0,
+                        "{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: shop}, spec: {suspend: "
+                                + isSuspended + "}}",
+                        ""));
+
+        Status status = shop.status(shop.stacks(), NOW);
+        assertThat(status.isWell()).isEqualTo(isWell);
+        assertThat(status.text(false, "").contains("db: the Flux Kustomization flux-system/shop is suspended"))
+                .isEqualTo(isSuspended);
     }
 }

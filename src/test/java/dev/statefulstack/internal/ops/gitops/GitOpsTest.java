@@ -1,4 +1,4 @@
-package dev.statefulstack.internal.ops.apply;
+package dev.statefulstack.internal.ops.gitops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,290 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.change.Applier;
+import dev.statefulstack.change.Commit;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.change.Wrapping;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.ProgressLog;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.gitops.GitComparison;
+import dev.statefulstack.internal.ops.gitops.GitOps;
+import dev.statefulstack.internal.ops.gitops.Reconciler;
+import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
+import dev.statefulstack.internal.text.yaml.Json;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Keeps Argo CD and Flux from reverting a procedure: suspends them first, and resumes them only when Git has the same manifests. */
+final class Suspension {
+    private final Cluster cluster;
+    private final Kube kube;
+    private final Target target;
+    private final String command;
+    private final List<String> stacks;
+    private final GitComparison git;
+    private final Map<Reconciler.Name, SuspensionRecord> records = new LinkedHashMap<>();
+    private final Map<Reconciler.Name, String> lastRequests = new HashMap<>();
+
+    /** Creates one that suspends nothing yet. */
+    Suspension(Cluster cluster, Target target, String command) {
+        this.command = command;
+        this.cluster = cluster;
+        this.target = target;
+        kube = cluster.kube();
+        stacks = stacksOf(each -> true);
+        git = new GitComparison(cluster, target.manifests());
+    }
+
+    /** Other objects than workloads would each count as a stack, and a rollback may remove them. */
+    private List<String> stacksOf(Predicate<Document> which) {
+        return target.documents().stream()
+                .filter(each ->
+                        WorkloadStatus.exists(each) || target.workloadNames().isEmpty())
+                .filter(which)
+                .map(Document::stackId)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** It leaves out new stacks, which a sync does not touch. */
+    private void record(Reconciler.Name name, Reconciler reconciler, String former) {
+        List<String> listed = stacksOf(reconciler::lists);
+        records.put(name, new SuspensionRecord(name, command, former, listed.isEmpty() ? stacks : listed));
+    }
+
+    /** Takes over the suspensions that earlier runs have left for these stacks. */
+    void continueEarlier() {
+        for (String namespace : target.namespaces()) {
+            for (SuspensionRecord earlier : SuspensionRecord.in(kube, namespace)) {
+                if (Collections.disjoint(stacks, earlier.stacks())) {
+                    continue;
+                }
+                Optional<Reconciler> found = earlier.reconciler().read(kube);
+                // Without this, whoever may write a ConfigMap could have any reconciler suspended or resumed.
+                if (found.isEmpty() || target.documents().stream().noneMatch(found.get()::lists)) {
+                    continue;
+                }
+                if (found.get().isSuspended()
+                        && !(earlier.command().equals(command) && stacks.containsAll(earlier.stacks()))) {
+                    throw StoppedException.failed(
+                            Printable.line("nothing was changed, because an unfinished " + earlier.command() + " of "
+                                            + String.join(", ", earlier.stacks()) + " has suspended "
+                                            + earlier.reconciler())
+                                    + "\n  fix: finish that command first. For a repair, add --ignore-gitops, and the tool stays suspended");
+                }
+                record(earlier.reconciler(), found.get(), earlier.former());
+            }
+        }
+    }
+
+    /** Adds the reconcilers of these live objects. It throws if one could not be suspended, or never resumed. */
+    void add(List<Document> live) {
+        for (Reconciler.Name name : GitOps.reconcilers(kube, live)) {
+            Reconciler reconciler = read(name);
+            if (!records.containsKey(name) || !reconciler.isSuspended()) {
+                check(name, reconciler);
+                record(name, reconciler, reconciler.switchValue());
+            }
+        }
+    }
+
+    private void check(Reconciler.Name name, Reconciler reconciler) {
+        if (reconciler.isSuspended()) {
+            throw StoppedException.failed(
+                    "nothing was changed, because " + name + " is already suspended, or syncs only on request"
+                            + "\n  why: somebody else decides when it syncs, and a sync would revert the change"
+                            + "\n  fix: add --ignore-gitops, and merge the change before the next sync");
+        }
+        reconciler.transformation(target.documents()).ifPresent(field -> {
+            throw StoppedException.failed("nothing was changed, because " + name + " builds its manifests with " + field
+                    + "\n  why: the manifests that you named may differ from those that it applies"
+                    + "\n  fix: suspend it yourself, and pass what it builds, with --ignore-gitops");
+        });
+        reconciler.reversal(kube).ifPresent(why -> {
+            throw GitOps.refusal(name + " would not stay suspended", why);
+        });
+        try {
+            Commit commit = reconciler.commit(kube);
+            if (git.lacksOverlay(commit)) {
+                throw StoppedException.failed(
+                        "nothing was changed, because " + name + " applies these objects through a Kustomize overlay"
+                                + "\n  fix: generate the manifests, and name the directory "
+                                + Printable.line(commit.directory()));
+            }
+        } catch (UnusableInputException e) {
+            throw GitOps.refusal(
+                    "the commit of " + name + " cannot be read. The command must run in a clone of its Git repository",
+                    String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Reconciler read(Reconciler.Name name) {
+        return name.read(kube).orElseThrow(() -> StoppedException.failed(name + " was deleted"));
+    }
+
+    boolean isEmpty() {
+        return records.isEmpty();
+    }
+
+    /** Returns the lines for the plan. */
+    String text(boolean hasSteps) {
+        return records.keySet().stream()
+                .map(name -> Wrapping.lines(
+                        "",
+                        0,
+                        hasSteps
+                                ? "The command suspends " + name
+                                        + " first, and resumes it when Git has these manifests."
+                                : "An earlier run has suspended " + name
+                                        + ". This one resumes it when Git has these manifests."))
+                .collect(Collectors.joining());
+    }
+
+    /** Runs the work between the suspension and the resumption. After a failure, the reconcilers stay suspended, and the log says so. */
+    void around(Session session, boolean hasSteps, Runnable work) {
+        if (isEmpty()) {
+            work.run();
+            return;
+        }
+        session.whenUnfinished(() -> remind(session.log));
+        StoppedException.within("", "", () -> {
+            if (hasSteps) {
+                records.values().forEach(each -> suspend(session, each));
+                session.lock.alsoCheck(this::checkSuspended);
+            }
+            work.run();
+            if (hasSteps || records.values().stream().anyMatch(each -> each.mayHold(kube))) {
+                awaitMerge(session);
+            }
+            session.lock.check();
+            records.values().forEach(each -> resume(session.log, each));
+        });
+    }
+
+    private void suspend(Session session, SuspensionRecord record) {
+        Reconciler.Name name = record.reconciler();
+        target.namespaces().forEach(namespace -> record.save(kube, namespace));
+        Reconciler reconciler = read(name);
+        kube.write(
+                "suspend " + name + (name.tool() == Applier.Tool.ARGOCD ? " (this needs Argo CD 3.1 or later)" : ""),
+                () -> read(name).isSuspended(),
+                name.namespace(),
+                "",
+                patch(name, reconciler.patch(reconciler.suspendedValue())));
+        session.log.heading("suspended " + name);
+        // A sync that began a moment ago is not in the status yet.
+        cluster.timer().sleep(Waiter.POLL);
+        String hint = name.tool() == Applier.Tool.ARGOCD ? "; argocd app terminate-op ends it" : "";
+        session.waiter.until(
+                session.options.timeout(),
+                List.of(),
+                () -> read(name).isSyncing() ? Poll.pending("waiting for its running sync" + hint) : Poll.DONE);
+        lastRequests.put(name, read(name).lastRequest());
+    }
+
+    private static String[] patch(Reconciler.Name name, Object patch) {
+        return new String[] {
+            "patch",
+            name.resource(),
+            "--type=merge",
+            GitOps.FLUX_KEEPS,
+            "-p",
+            Json.write(patch).replaceAll("\\n *", "")
+        };
+    }
+
+    private void checkSuspended() {
+        for (Reconciler.Name name : lastRequests.keySet()) {
+            Reconciler reconciler = read(name);
+            if (!reconciler.isSuspended()
+                    || reconciler.isSyncing()
+                    || !reconciler.lastRequest().equals(lastRequests.get(name))) {
+                throw StoppedException.failed(
+                        "somebody has resumed or synced " + name + ", which may have reverted earlier steps");
+            }
+        }
+    }
+
+    private void awaitMerge(Session session) {
+        if (compare().isDone()) {
+            return;
+        }
+        checkSuspended();
+        session.log.heading("Merge the change now. The cluster has it, and Git does not.");
+        try {
+            session.waiter.until(session.options.timeout(), List.of(), this::compare);
+        } catch (StoppedException timeout) {
+            checkSuspended();
+            throw StoppedException.paused(
+                    "paused, because Git does not have these manifests: " + timeout.getMessage()
+                            + "\n  fix: merge them, and run the same command. If other changes were merged too, pull those first");
+        }
+    }
+
+    private Poll compare() {
+        try {
+            List<Commit> commits = records.keySet().stream()
+                    .map(name -> read(name).commit(kube))
+                    .toList();
+            return git.difference(commits)
+                    .map(difference -> Poll.pending(commits.get(0) + " " + difference))
+                    .orElse(Poll.DONE);
+        } catch (UnusableInputException unknown) {
+            return Poll.pending(String.valueOf(unknown.getMessage()));
+        }
+    }
+
+    private void resume(ProgressLog log, SuspensionRecord record) {
+        Reconciler.Name name = record.reconciler();
+        Reconciler reconciler = read(name);
+        // Whoever has changed the switch meanwhile, or removed the sync policy, has the last word.
+        if (reconciler.switchValue().equals(String.valueOf(reconciler.suspendedValue()))) {
+            kube.write(
+                    "resume " + name,
+                    () -> !read(name).isSuspended(),
+                    name.namespace(),
+                    "",
+                    patch(name, reconciler.resumingPatch(record.formerValue())));
+            log.heading("resumed " + name);
+        }
+        target.namespaces().forEach(namespace -> record.delete(kube, namespace));
+    }
+
+    private void remind(ProgressLog log) {
+        for (SuspensionRecord record : records.values()) {
+            Reconciler.Name name = record.reconciler();
+            try {
+                name.read(kube).filter(Reconciler::isSuspended).ifPresent(reconciler -> {
+                    log.heading(name + " is still suspended");
+                    log.line("A run that finishes resumes it. To let it apply what Git has instead:");
+                    log.line(KubectlText.inContext(
+                            cluster.context(),
+                            KubectlText.call(reconciler.live(), patch(name, reconciler.patch(record.formerValue())))));
+                    target.namespaces()
+                            .forEach(namespace -> log.line(KubectlText.inContext(
+                                    cluster.context(),
+                                    "kubectl "
+                                            + KubectlText.line(Kube.in(
+                                                    namespace, List.of("delete", "configmap", record.name()))))));
+                });
+            } catch (UnusableInputException unknown) {
+                log.heading(name + " may still be suspended");
+            }
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.statefulstack.internal.ops.gitops;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.Applier;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Sha256;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The note that a command has suspended a reconciler: a ConfigMap in each namespace of the manifests. It is written before the suspension
+ * and deleted after it. It also names the reconciler once {@code kubectl apply} has removed the objects' tracking marks.
+ *
+ * @param command the only one that may resume it, because no other knows what the cluster has and Git lacks
+ * @param former the value that the reconciler's switch had; empty for none
+ * @param stacks the ids of the stacks that may differ from Git
+ */
+@Internal
+public record SuspensionRecord(Reconciler.Name reconciler, String command, String former, List<String> stacks) {
+    private static final String LABEL = Labels.PREFIX + "suspended";
+
+    /**
+     * Reads those of a namespace.
+     *
+     * @throws UnusableInputException if they are unknown
+     */
+    public static List<SuspensionRecord> in(Kube kube, String namespace) {
+        return kube.get(namespace, "configmaps", "--selector=" + LABEL).stream()
+                .map(SuspensionRecord::parse)
+                .toList();
+    }
+
+    private static SuspensionRecord parse(Document map) {
+        UnaryOperator<String> data = key -> Nodes.text(map.root(), "data", key);
+        Applier.Tool tool =
+                data.apply("tool").equals(Applier.Tool.FLUX.name()) ? Applier.Tool.FLUX : Applier.Tool.ARGOCD;
+        return new SuspensionRecord(
+                new Reconciler.Name(tool, data.apply("namespace"), data.apply("name")),
+                data.apply("command"),
+                data.apply("former"),
+                data.apply("stacks").lines().toList());
+    }
+
+    /** Returns the name of its ConfigMaps. */
+    public String name() {
+        return "statefulstack-suspended-"
+                + HexFormat.of().formatHex(Sha256.of(reconciler.namespace() + "/" + reconciler.resource()), 0, 5);
+    }
+
+    public @Nullable Boolean formerValue() {
+        return former.isEmpty() ? null : Boolean.valueOf(former);
+    }
+
+    public void save(Kube kube, String namespace) {
+        Object metadata = Json.object("name", name(), "labels", Json.object(LABEL, "true"));
+        Object data = Json.object(
+                "tool",
+                reconciler.tool().name(),
+                "namespace",
+                reconciler.namespace(),
+                "name",
+                reconciler.name(),
+                "command",
+                command,
+                "former",
+                former,
+                "stacks",
+                String.join("\n", stacks));
+        kube.write(
+                "write the ConfigMap " + name(),
+                () -> in(kube, namespace).contains(this),
+                namespace,
+                Json.write(Json.object("apiVersion", "v1", "kind", "ConfigMap", "metadata", metadata, "data", data)),
+                "apply",
+                "-f",
+                "-");
+    }
+
+    public void delete(Kube kube, String namespace) {
+        kube.write(
+                "delete the ConfigMap " + name(),
+                () -> kube.get(namespace, "configmap/" + name()).isEmpty(),
+                namespace,
+                "",
+                "delete",
+                "configmap",
+                name(),
+                "--ignore-not-found");
+    }
+
+    /** False only with evidence that somebody has resumed or deleted the reconciler. */
+    public boolean mayHold(Kube kube) {
+        try {
+            return reconciler.read(kube).filter(Reconciler::isSuspended).isPresent();
+        } catch (UnusableInputException unknown) {
+            return true;
+        }
+    }
+}

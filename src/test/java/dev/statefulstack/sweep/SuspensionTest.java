@@ -1,0 +1,123 @@
+package dev.statefulstack.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.change.Applier;
+import dev.statefulstack.internal.ops.gitops.Reconciler;
+import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+class SuspensionTest {
+    private static ObjectNode reconciler(SimulatedCluster cluster) {
+        return cluster.store.objects.getOrDefault("application/shop", cluster.store.objects.get("kustomization/shop"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ARGOCD", "FLUX"})
+    void itRestoresTheFormerSpecAndDoesNotCountTheMarksAsAChange(Applier.Tool tool) {
+        Procedure procedure = Reconciled.apply(tool, Reconciled.AFTER);
+        SimulatedCluster cluster = procedure.start();
+        JsonNode spec = reconciler(cluster).get("spec").deepCopy();
+        assertThat(Procedure.apply("", "", Reconciled.BEFORE)
+                        .run(cluster, cluster)
+                        .output())
+                .contains("nothing changes");
+
+        assertThat(procedure.run(cluster, cluster).output())
+                .containsSubsequence("The command suspends", "suspended the", "step 1/", "resumed the", "applied");
+        assertThat(reconciler(cluster).get("spec")).isEqualTo(spec);
+        assertThat(SuspensionRecord.in(cluster, "shop")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"has another version of StatefulSet", "lacks PodDisruptionBudget", "still has PodDisruptionBudget"})
+    void itStaysSuspendedWhileGitDiffers(String difference) {
+        String budget = Stream.of(Reconciled.AFTER.split("---\n", -1))
+                .filter(each -> each.contains("kind: PodDisruptionBudget"))
+                .findFirst()
+                .orElseThrow();
+        String merged = switch (difference.charAt(0)) {
+            case 'h' -> Reconciled.BEFORE;
+            case 'l' -> Reconciled.AFTER.replace(budget, "");
+            default -> Reconciled.AFTER + "---\n" + budget.replace("  name: etcd", "  name: former");
+        };
+        Procedure procedure = Reconciled.apply(Applier.Tool.FLUX, merged);
+        SimulatedCluster cluster = procedure.start();
+        for (int run = 0; run < 2; run++) {
+            assertThat(procedure.run(cluster, cluster).output())
+                    .containsSubsequence("Merge the change now", difference, "is still suspended", "paused");
+            assertThat(Reconciled.isRunning(cluster.store)).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            FLUX   | {spec: {suspend: true}}                                          | is already suspended
+            FLUX   | {spec: {images: [{name: a}]}}                                    | with spec.images
+            FLUX   | {spec: {sourceRef: {kind: OCIRepository}}}                       | names no Git commit
+            FLUX   | {status: {inventory: null}}                                      | no Kustomization in this cluster lists
+            ARGOCD | {spec: {syncPolicy: null}}                                       | syncs only on request
+            ARGOCD | {spec: {source: {kustomize: {namePrefix: a}}}}                   | with spec.source.kustomize
+            ARGOCD | {status: {sync: {revision: --upload-pack=x}}}                    | names no Git commit
+            ARGOCD | {spec: {source: {path: elsewhere}}}                              | must run in a clone
+            ARGOCD | {metadata: {labels: {argocd.argoproj.io/instance: parent}}}      | its parent would resume it
+            ARGOCD | {metadata: {ownerReferences: [{kind: ApplicationSet, name: a}]}} | ignoreApplicationDifferences
+            """)
+    void itRefusesWhatItCouldNotSuspendOrResume(Applier.Tool tool, String patch, String message) {
+        Procedure procedure = Reconciled.apply(tool, Reconciled.AFTER);
+        SimulatedCluster cluster = procedure.start();
+        cluster.store.create(
+                Store.parse("{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: a}}")
+                        .get(0));
+        Store.merged(reconciler(cluster), Store.parse(patch).get(0));
+        Store before = cluster.store.copy();
+
+        assertThat(procedure.run(cluster, cluster).output()).contains("nothing was changed", message);
+        assertThat(cluster.store.objects).isEqualTo(before.objects);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            FLUX   | {spec: {suspend: false}}
+            ARGOCD | {operation: {sync: {}}}
+            ARGOCD | {status: {operationState: {phase: Succeeded, startedAt: now}}}
+            """)
+    void itStopsIfSomebodyResumesOrSyncs(Applier.Tool tool, String patch) {
+        Procedure procedure = Reconciled.apply(tool, Reconciled.AFTER);
+        SimulatedCluster cluster = procedure.start();
+        Procedure.Outcome outcome = procedure.run(
+                (timeout, input, words) -> {
+                    if (words.containsAll(List.of("patch", "pvc"))) {
+                        Store.merged(reconciler(cluster), Store.parse(patch).get(0));
+                    }
+                    return cluster.run(timeout, input, words);
+                },
+                cluster);
+
+        assertThat(outcome.output()).contains("somebody has resumed or synced");
+        assertThat(cluster.witness.deleted).isEmpty();
+    }
+
+    @Test
+    void itDoesNotResumeForAnotherCommand() {
+        Procedure procedure = Reconciled.apply(Applier.Tool.FLUX, Reconciled.AFTER);
+        SimulatedCluster cluster = procedure.start();
+        reconciler(cluster).withObject("/spec").put("suspend", true);
+        new SuspensionRecord(
+                        new Reconciler.Name(Applier.Tool.FLUX, "shop", "shop"),
+                        "secrets --rotate",
+                        "",
+                        List.of("shop/etcd"))
+                .save(cluster, "shop");
+
+        assertThat(procedure.run(cluster, cluster).output())
+                .contains("nothing was changed, because an unfinished secrets --rotate");
+    }
+}
