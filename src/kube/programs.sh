@@ -3,11 +3,13 @@
 #
 #   programs.sh build PROGRAM...   builds what is not built yet, or waits for the process that does
 #   programs.sh path PROGRAM       where it is or would be
+#   programs.sh sources MODULE     the directory of a built controller's Go module, which has its CRDs
 #   programs.sh go ARGUMENT...     Go with the options of these builds, so that what it has compiled for them serves others too
 #   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes. FILE is go or oldest
 #
 # PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, kubectl, helm, state-metrics, or flux. They lie in the user's cache, so that every
 # checkout with the same sources finds them.
+# Only release tests need git-server and the controllers: argocd, kustomize-controller, source-controller, cert-manager and prometheus-operator.
 set -euo pipefail
 
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/kube
@@ -21,8 +23,18 @@ modules() {
   case $1 in
     check-oldest) echo oldest ;;
     flux) echo flux ;;
+    argocd | *-controller | cert-manager | prometheus-operator) echo controllers ;;
     *) echo go ;;
   esac
+}
+
+# The controllers need a newer Go than Kubernetes does. Go downloads it.
+toolchain() {
+  if [ "$(modules "$1")" = controllers ]; then sed -n 's/^go /go/p' controllers.mod; else go env GOTOOLCHAIN; fi
+}
+
+sources() {
+  GOTOOLCHAIN=$(toolchain argocd) go list -modfile controllers.mod -m -f '{{.Dir}}' "$1"
 }
 
 package() {
@@ -31,6 +43,8 @@ package() {
     # Not a part of the cluster: tests call it thousands of times, and a program with all servers in it starts slowly.
     kubectl) echo k8s.io/kubernetes/cmd/kubectl ;;
     state-metrics) echo k8s.io/kube-state-metrics/v2 ;;
+    *-controller) echo "github.com/fluxcd/$1" ;;
+    prometheus-operator) echo github.com/prometheus-operator/prometheus-operator/cmd/operator ;;
     *) echo "./${1%-oldest}" ;;
   esac
 }
@@ -52,7 +66,7 @@ build() {
     until [ -x "$binary" ] || has_lock; do sleep 2; done
     if [ -x "$binary" ]; then continue; fi
     echo "building $program from its sources; the first time takes some minutes" >&2
-    quick_go build -modfile "$(modules "$program").mod" -o "$binary.$$" -ldflags "-s -w $(version "$program")" "$(package "$program")"
+    GOTOOLCHAIN=$(toolchain "$program") quick_go build -modfile "$(modules "$program").mod" -o "$binary.$$" -ldflags "-s -w $(version "$program")" "$(package "$program")"
     # Other checkouts may still use theirs.
     find "$folder" -name "$program-????????????????" -mtime +7 -delete
     mv "$binary.$$" "$binary"

@@ -67,7 +67,8 @@ nav:
       - Prepare for production: production-checklist.md
       - Review changes with plan: plan.md
       - Apply changes with apply: apply.md
-      - Set up CI and GitOps: ci.md
+      - Set up CI: ci.md
+      - Deliver with Argo CD or Flux: gitops.md
       - Lint existing manifests: lint.md
       - Kustomize and placeholders: kustomize.md
       - Configure environments: environment.md

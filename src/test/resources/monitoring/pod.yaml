@@ -29,5 +29,5 @@ spec:
     volumeMounts: [{name: files, mountPath: /files}]
   - name: state
     image: test/prometheus:1
-    command: [kube-state-metrics, "--resources=statefulsets,deployments,pods,poddisruptionbudgets"]
+    command: [kube-state-metrics, "--resources=statefulsets,deployments,pods,poddisruptionbudgets,cronjobs"]
   volumes: [{name: files, hostPath: {path: FOLDER}}]

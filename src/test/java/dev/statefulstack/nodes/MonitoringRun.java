@@ -7,15 +7,12 @@ import dev.statefulstack.kube.Manifests;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import tools.jackson.databind.ObjectMapper;
 
 /**
  * A stack that a real Prometheus watches, with the texts that users paste.
@@ -25,7 +22,7 @@ import tools.jackson.databind.ObjectMapper;
  */
 final class MonitoringRun implements AutoCloseable {
     private static final String IN_POD = "kubectl -n monitoring exec prometheus -c prometheus -- ";
-    private static final String END = "kubectl -n monitoring delete pod prometheus --ignore-not-found\n";
+
     private static final String UNCORDON = "kubectl uncordon -l kubernetes.io/os\n";
     private static final Pattern SELECTOR = Pattern.compile("\\w+\\{[^}]*}");
 
@@ -37,7 +34,7 @@ final class MonitoringRun implements AutoCloseable {
     private final Set<String> unseen = new TreeSet<>();
     private final Set<String> queries = new TreeSet<>();
     private String title = "";
-    private String address = "";
+    private PrometheusApi prometheus;
 
     /** Other claims are folders of the machine's disk, which may be nearly full. */
     private String ownDisk = "";
@@ -48,7 +45,7 @@ final class MonitoringRun implements AutoCloseable {
     }
 
     /** Starts both, and waits until even the quick rules are silent. */
-    void start(StackBase<?> stack) throws IOException {
+    void start(StackBase<?> stack) {
         String yaml = stack.namespace("production")
                 .monitoring(Prometheus.withoutOperator())
                 .yaml();
@@ -57,7 +54,7 @@ final class MonitoringRun implements AutoCloseable {
                 .all("ConfigMap")
                 .forEach(map -> files.putAll(map.get("data").textEntries()));
         String rules = files.get("rules.yaml");
-        Field dashboard = json(files.get("production." + stack.name() + ".json"));
+        Field dashboard = PrometheusApi.json(files.get("production." + stack.name() + ".json"));
         title = dashboard.get("title").text().replaceFirst(" .*", "");
         for (Field panel : dashboard.get("panels").items()) {
             queries.add(panel.get("targets").items().get(0).get("expr").text().replace("$__rate_interval", "1m"));
@@ -87,37 +84,28 @@ final class MonitoringRun implements AutoCloseable {
                         .replaceAll("\\[\\d+m]", "[40s]")
                         .replaceAll("\\[\\d+h]", "[3m]")
                         .replace("< 15 * 60", "< 0"));
-        scenario.type(
-                END + "sed \"s|FOLDER|$PWD|\" " + resource("prometheus.yaml", "pod.yaml") + " | kubectl apply -f -");
+        scenario.type("cp " + PrometheusApi.resource("prometheus.yaml") + " .");
+        prometheus = PrometheusApi.start(scenario);
         scenario.type("kubectl -n production rollout status statefulsets,deployments");
         assertThat(scenario.type("statefulstack plan --live manifests.yaml")).isEqualTo("nothing changes\n");
         scenario.eventually("the doctor has no complaint", () -> scenario.type("statefulstack doctor -n production"));
-        scenario.type("kubectl -n monitoring wait pod/prometheus --for=condition=Ready --timeout=10m\n" + IN_POD
-                + "promtool check config --lint-fatal prometheus.yaml");
-        address = scenario.type("kubectl -n monitoring get pod prometheus -o jsonpath={.status.podIP}");
+        scenario.type(IN_POD + "promtool check config --lint-fatal prometheus.yaml");
+
         scenario.eventually(
                 "the rules have seen the servers",
-                () -> assertThat(query("up{namespace=\"production\"} offset 5s == 1"))
+                () -> assertThat(prometheus.query("up{namespace=\"production\"} offset 5s == 1"))
                         .isNotEmpty());
         isSilent();
     }
 
-    /** Copies files to Prometheus' folder, and returns the name of the last. */
-    private String resource(String... names) throws IOException {
-        for (String name : names) {
-            scenario.file(name, Files.readString(Path.of("src/test/resources/monitoring", name)));
-        }
-        return names[names.length - 1];
-    }
-
-    void promtoolTest(String file) throws IOException {
-        scenario.type(IN_POD + "promtool test rules " + resource(file));
+    void promtoolTest(String file) {
+        scenario.type("cp " + PrometheusApi.resource(file) + " .\n" + IN_POD + "promtool test rules " + file);
     }
 
     /** Each panel, and each metric that a rule names. */
     void everyQueryHasData() {
         scenario.eventually("every query has data", () -> {
-            queries.removeIf(query -> !query(query).isEmpty());
+            queries.removeIf(query -> !prometheus.query(query).isEmpty());
             assertThat(queries).isEmpty();
         });
     }
@@ -129,8 +117,8 @@ final class MonitoringRun implements AutoCloseable {
                 + "\nkubectl -n production rollout status statefulset/" + set);
         isSilent();
         long seconds = (System.nanoTime() - begin) / 1_000_000_000;
-        assertThat(query("count_over_time(ALERTS{alertname=~\"" + title + ".*\",alertstate=\"firing\"}[" + seconds
-                        + "s])"))
+        assertThat(prometheus.query("count_over_time(ALERTS{alertname=~\"" + title + ".*\",alertstate=\"firing\"}["
+                        + seconds + "s])"))
                 .isEmpty();
     }
 
@@ -166,14 +154,14 @@ final class MonitoringRun implements AutoCloseable {
             cause.run();
             assertThat(firing()).contains(alerts);
         });
-        assertThat(get("alerts")).doesNotContain("<error", "<no value>");
+        assertThat(prometheus.get("alerts")).doesNotContain("<error", "<no value>");
         unseen.removeAll(List.of(alerts));
         System.out.println(title + " with Prometheus: fired " + List.of(alerts));
     }
 
     void isSilent() {
         scenario.eventually("no alert fires", () -> assertThat(firing()).isEmpty());
-        assertThat(get("rules")).doesNotContain("\"health\":\"err\"");
+        assertThat(prometheus.get("rules")).doesNotContain("\"health\":\"err\"");
     }
 
     /** A new alert needs a cause in its system's test. */
@@ -182,30 +170,15 @@ final class MonitoringRun implements AutoCloseable {
     }
 
     private List<String> firing() {
-        return query("ALERTS{alertname=~\"Quick.*\",persistentvolumeclaim=~\"|" + ownDisk + "\"}").stream()
+        return prometheus.query("ALERTS{alertname=~\"Quick.*\",persistentvolumeclaim=~\"|" + ownDisk + "\"}").stream()
                 .map(alert -> alert.get("metric", "alertname").text().substring("Quick".length()))
                 .toList();
-    }
-
-    private List<Field> query(String query) {
-        return json(get("query --data-urlencode 'query=" + query + "'"))
-                .get("data", "result")
-                .items();
-    }
-
-    private String get(String request) {
-        return scenario.type(
-                "curl -sS --fail-with-body --noproxy '*' -m 60 http://" + address + ":9090/api/v1/" + request);
-    }
-
-    private static Field json(String text) {
-        return new Field(new ObjectMapper().readValue(text, Map.class));
     }
 
     @Override
     public void close() {
         try (scenario) {
-            scenario.type(UNCORDON + END);
+            scenario.type(UNCORDON + PrometheusApi.END);
         }
     }
 }

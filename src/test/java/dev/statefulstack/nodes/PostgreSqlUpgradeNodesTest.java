@@ -164,6 +164,7 @@ class PostgreSqlUpgradeNodesTest {
                 .clientsFrom(NEWER);
         PostgreSqlStack newer = NEWER.replicas(1).withoutBackup().leaderIn(etcd.clientView());
         try (Scenario scenario = new Scenario("postgresql", "postgresql-older", "etcd")) {
+            scenario.cannotAnswer("etcd.*-- (hostname|getent) ");
             PostgreSqlMembers members = start(
                     scenario.expecting(".*"), Manifests.of(etcd, older(newer)).yaml(), newer.clientView(), 1);
             String checksums = members.atPrimary("orders", CHECKSUMS);

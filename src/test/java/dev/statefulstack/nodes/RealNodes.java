@@ -175,6 +175,13 @@ public final class RealNodes {
         return call(command("bash", "-e", "-o", "pipefail", "-c", Processes.COMMAND + commands), limit);
     }
 
+    /** Runs a program outside the cluster, where it can download, and returns its output. */
+    static String outside(String... words) {
+        Result result = call(new ProcessBuilder(words), Duration.ofHours(1));
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        return result.out();
+    }
+
     /** A new folder among the cluster's logs. */
     Path newFolder(String prefix) throws IOException {
         return Files.createTempDirectory(folder, prefix + "-");

@@ -271,14 +271,18 @@ public final class Scenario implements AutoCloseable {
         file("manifests.yaml", yaml);
         stage("larger disks, with a kill", () -> {
             applies.killAt("0/[0-9]+ PVCs");
-            // The volumes are folders, so no driver reports the new capacity.
-            type("kubectl -n production get pvc -o name | xargs kubectl -n production patch --subresource=status"
-                    + " -p '{\"status\": {\"capacity\": {\"storage\": \"" + size + "\"}}}'");
+            reportCapacity(size);
             applies.killAt("applying 1 object$");
             applies.run();
         });
         assertThat(type("kubectl -n production get statefulsets -o jsonpath={..resources.requests.storage}"))
                 .isEqualTo(size);
+    }
+
+    /** The volumes are folders, so no driver reports a new capacity. */
+    void reportCapacity(String size) {
+        type("kubectl -n production get pvc -o name | xargs kubectl -n production patch --subresource=status"
+                + " -p '{\"status\": {\"capacity\": {\"storage\": \"" + size + "\"}}}'");
     }
 
     /** {@code apply} gives up on a change whose first pod does not start, and then reverts it. */

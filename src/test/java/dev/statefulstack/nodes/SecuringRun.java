@@ -194,6 +194,10 @@ final class SecuringRun implements AutoCloseable {
     void finish() {
         isHealthy();
         assertThat(kubectl("get secrets -o yaml")).doesNotContain("spare-", "statefulstack.dev/rotation");
+        delete();
+    }
+
+    void delete() {
         close();
         type(Namespace.delete().replace(Namespace.NAME, namespace));
     }
@@ -227,6 +231,18 @@ final class SecuringRun implements AutoCloseable {
                 .isEmpty();
         say("%s: %d s; longest wait %.1f s; lost 0 of %d"
                 .formatted(what, Duration.ofNanos(System.nanoTime() - begin).toSeconds(), wait, writes.acknowledged()));
+    }
+
+    /** A new client with the pod's current files connects, writes the number, and reads it. */
+    void writeOnce(int number) {
+        Application fresh = new Application(this, protocol);
+        try {
+            fresh.prepare();
+            eventually("a write is acknowledged", () -> fresh.write(Integer.toString(number)));
+            assertThat(fresh.read()).contains(Integer.toString(number));
+        } finally {
+            fresh.end();
+        }
     }
 
     /** For a part of a stage in which the application has no pod. */

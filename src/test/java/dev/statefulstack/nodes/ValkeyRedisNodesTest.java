@@ -28,6 +28,7 @@ class ValkeyRedisNodesTest {
         ValkeyStack three = one.replicas(3).proxy("haproxy:3.2").metrics("oliver006/redis_exporter:v1.86.0");
         GivenCluster.skipTest("it uses the commands of Debian's old RediSearch");
         try (Scenario scenario = new Scenario("redis", "valkey-helpers")) {
+            scenario.cannotAnswer("metrics -- (hostname|getent) ");
             scenario.certificate("cache-tls", one.certificateNames());
             scenario.start(one.yaml());
             cli(scenario, "cache-0", "ft.create books schema title text");

@@ -1,0 +1,182 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.stack.ServerBase;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** cert-manager issues all certificates. No test here runs {@code statefulstack secrets} or {@code apply}. */
+@Tag("release")
+class CertManagerNodesTest {
+    private static final Issuer ISSUER = Issuer.ofCluster("company");
+
+    private static final String COMPANY_CA = """
+            openssl req -x509 -newkey rsa:2048 -nodes -days 400 -subj /CN=company -addext keyUsage=critical,keyCertSign -keyout ca.key -out ca.crt
+            kubectl -n cert-manager create secret tls company --key=ca.key --cert=ca.crt --dry-run=client -o yaml | kubectl apply -f -
+            kubectl apply -f - <<<'{apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: company}, spec: {ca: {secretName: company}}}'
+            """;
+
+    private static void createIssuer(Controller certManager) {
+        assertThat(RealNodes.get()
+                        .run("cd '" + certManager.folder + "'\n" + COMPANY_CA)
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void theShopStarts() throws IOException {
+        ExampleShop shop = new ExampleShop();
+        shop.edit(".secure()", ".secure().externalSecrets()");
+        shop.edit(
+                ".synchronousReplication()",
+                ".synchronousReplication().certificateFrom(dev.statefulstack.plan.Issuer.ofCluster(\"company\"))");
+        try (Controller certManager = new Controller("cert-manager");
+                BackupRun run = ExampleShop.scenario()) {
+            createIssuer(certManager);
+            Scenario scenario = run.scenario;
+            String yaml = shop.yaml(scenario);
+            scenario.type(ExternalSecrets.commands(yaml));
+            scenario.type(
+                    "kubectl -n production patch secret s3-keys -p '{\"stringData\": {\"passphrase\": \"from-the-vault\"}}'");
+            scenario.apply(yaml);
+            scenario.type("kubectl -n production wait certificates --all --for=condition=Ready --timeout=10m");
+            scenario.type("kubectl -n production rollout status statefulsets,deployments");
+            scenario.type(
+                    "kubectl -n production wait jobs -l app.kubernetes.io/managed-by --for=condition=Complete --timeout=10m");
+            scenario.eventually(
+                    "all stacks are healthy", () -> scenario.type("statefulstack status -n production --timeout 5m"));
+            assertThat(scenario.type("statefulstack plan --live manifests.yaml"))
+                    .isEqualTo("nothing changes\n");
+        }
+    }
+
+    /** @param connect the clients' port, and further options of {@code openssl s_client} */
+    private record Server(String system, Protocol protocol, String connect, ServerBase<?> stack) {}
+
+    private static List<Server> servers() {
+        return List.of(
+                new Server(
+                        "cassandra",
+                        Protocol.CASSANDRA,
+                        "9042",
+                        StatefulStack.cassandra("db").replicas(1).memory("2Gi").certificateFrom(ISSUER)),
+                new Server(
+                        "kafka",
+                        Protocol.KAFKA,
+                        "9096",
+                        StatefulStack.kafka("db")
+                                .replicas(1)
+                                .memory("1Gi")
+                                .topic("orders", 1)
+                                .certificateFrom(ISSUER)),
+                new Server(
+                        "elasticsearch",
+                        Protocol.ELASTICSEARCH,
+                        "9200",
+                        StatefulStack.elasticsearch("db")
+                                .replicas(1)
+                                .memory("1Gi")
+                                .certificateFrom(ISSUER)),
+                new Server(
+                        "zookeeper",
+                        Protocol.ZOOKEEPER,
+                        "2181",
+                        StatefulStack.zookeeper("db").replicas(1).memory("1Gi").certificateFrom(ISSUER)),
+                new Server(
+                        "rabbitmq",
+                        Protocol.RABBITMQ,
+                        "5671",
+                        StatefulStack.rabbitmq("db").replicas(1).memory("1Gi").certificateFrom(ISSUER)),
+                new Server(
+                        "postgresql",
+                        Protocol.POSTGRESQL,
+                        "5432 -starttls postgres",
+                        StatefulStack.postgresql("db")
+                                .replicas(2)
+                                .memory("512Mi")
+                                .certificateFrom(ISSUER)),
+                new Server(
+                        "valkey",
+                        Protocol.VALKEY,
+                        "6379",
+                        StatefulStack.valkey("db").replicas(3).certificateFrom(ISSUER)),
+                new Server(
+                        "etcd", Protocol.ETCD, "2379", StatefulStack.etcd("db").certificateFrom(ISSUER)));
+    }
+
+    /** It mostly waits, for an hour: the shortest duration that cert-manager's webhook admits. */
+    @Test
+    void allSystemsServePastTheFirstExpiry() throws IOException {
+        try (Controller certManager = new Controller("cert-manager")) {
+            createIssuer(certManager);
+            Map<Server, SecuringRun> runs = new LinkedHashMap<>();
+            for (Server server : servers()) {
+                runs.put(server, start(server));
+            }
+            runs.forEach((server, run) -> {
+                run.kubectl("rollout status --timeout=20m statefulsets,deployments");
+                run.writeOnce(1001);
+                run.file("containers", containers(run));
+                run.say("it serves");
+            });
+            assertAll(runs.entrySet().stream().map(each -> () -> servesAfterExpiry(each.getKey(), each.getValue())));
+        }
+    }
+
+    private static SecuringRun start(Server server) throws IOException {
+        SecuringRun run = new SecuringRun(server.system(), "renewed", server.protocol());
+        run.manifests(server.stack(), environment -> environment.secure().externalSecrets());
+        String yaml = Stream.of(run.type("cat manifests.yaml").split("(?m)^---\n", -1))
+                .map(CertManagerNodesTest::shortened)
+                .collect(Collectors.joining("---\n"));
+        run.type(ExternalSecrets.commands(yaml));
+        run.kubectl("apply -f " + run.file("manifests.yaml", yaml));
+        run.kubectl("wait certificates --all --for=condition=Ready --timeout=10m");
+        run.kubectl("get secret db-tls -o 'jsonpath={.data.tls\\.crt}' | base64 -d >first.crt");
+        return run;
+    }
+
+    /** CAs and the members' certificates keep their ten years. */
+    private static String shortened(String object) {
+        if (object.contains("\nkind: Certificate\n") && !object.contains("duration: 87600h")) {
+            return object.replaceAll("(?m)^  (duration|renewBefore): .*\n", "")
+                    .replace("\nspec:\n", "\nspec:\n  duration: 1h\n  renewBefore: 25m\n");
+        }
+        return object.contains("kafka") ? object.replace("schedule: 17 3 * * *", "schedule: '*/10 * * * *'") : object;
+    }
+
+    private static String containers(SecuringRun run) {
+        return run.kubectl(
+                "get pods -l apps.kubernetes.io/pod-index -o 'jsonpath={..containerStatuses[*].containerID}'");
+    }
+
+    private static void servesAfterExpiry(Server server, SecuringRun run) {
+        run.type("while openssl x509 -in first.crt -checkend 0; do sleep 10; done");
+        assertThat(run.type("openssl x509 -in first.crt -checkend 0 || true")).contains("will expire");
+        String addresses = run.kubectl(
+                "get pods --no-headers -o custom-columns=:.metadata.name,:.status.podIP | awk '/^db-[0-9] / { print $2 }'");
+        assertThat(addresses.lines())
+                .isNotEmpty()
+                .allSatisfy(address -> run.type("{ openssl s_client -connect " + address + ":" + server.connect()
+                        + " </dev/null || true; } | openssl x509 -checkend 0"));
+        run.writeOnce(1002);
+        // One Elasticsearch node is yellow, so the exit code says nothing.
+        assertThat(run.run(SecuringRun.MAIN + "status --timeout 5m manifests.yaml")
+                        .out())
+                .contains("CERT")
+                .doesNotContain("expired", "unknown");
+        assertThat(containers(run)).as("no server has restarted").isEqualTo(run.type("cat containers"));
+        run.say("it serves after its first certificate has expired");
+        run.delete();
+    }
+}
