@@ -14,6 +14,8 @@ kind: Prometheus
 metadata: {name: main, namespace: monitoring}
 spec:
   replicas: 0
+  # That of Debian. The operator leaves out what it does not know.
+  version: v3.5.3
   scrapeInterval: 20s
   evaluationInterval: 10s
   serviceMonitorNamespaceSelector: {}

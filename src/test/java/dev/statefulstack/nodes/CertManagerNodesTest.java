@@ -1,5 +1,6 @@
 package dev.statefulstack.nodes;
 
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
@@ -57,6 +58,9 @@ class CertManagerNodesTest {
                     "all stacks are healthy", () -> scenario.type("statefulstack status -n production --timeout 5m"));
             assertThat(scenario.type("statefulstack plan --live manifests.yaml"))
                     .isEqualTo("nothing changes\n");
+if (Boolean.getBoolean("status.benchmark")) {
+scenario.say(scenario.type(Path.of("src/benchmark/status.sh").toAbsolutePath() + " production 3"));
+}
         }
     }
 
