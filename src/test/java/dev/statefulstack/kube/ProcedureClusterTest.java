@@ -136,6 +136,10 @@ class ProcedureClusterTest {
             if (procedure.commands().isEmpty() || procedure.plan().contains("old-version-refused")) {
                 return "";
             }
+            // Other tests need a control plane without this CRD.
+            if (now.contains("kind: ExternalSecret")) {
+                return "";
+            }
             // It cannot be pasted. The fault-injection sweep and real nodes run it.
             if (procedure.plan().contains("only statefulstack apply runs")) {
                 return "";
