@@ -1,6 +1,5 @@
 package dev.statefulstack.nodes;
 
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
@@ -8,6 +7,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.stack.ServerBase;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +58,9 @@ class CertManagerNodesTest {
                     "all stacks are healthy", () -> scenario.type("statefulstack status -n production --timeout 5m"));
             assertThat(scenario.type("statefulstack plan --live manifests.yaml"))
                     .isEqualTo("nothing changes\n");
-if (Boolean.getBoolean("status.benchmark")) {
-scenario.say(scenario.type(Path.of("src/benchmark/status.sh").toAbsolutePath() + " production 3"));
-}
+            if (Boolean.getBoolean("status.benchmark")) {
+                scenario.say(scenario.type(Path.of("src/benchmark/status.sh").toAbsolutePath() + " production 3"));
+            }
         }
     }
 
