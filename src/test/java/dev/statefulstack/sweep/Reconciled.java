@@ -25,7 +25,7 @@ final class Reconciled {
             kind: Kustomization
             metadata: {name: shop, namespace: shop}
             spec: {path: ./, sourceRef: {kind: GitRepository, name: platform}}
-            status: {inventory: {entries: [{id: shop_etcd_apps_StatefulSet}]}}
+            status: {inventory: {entries: [{id: shop_etcd_apps_StatefulSet}, {id: shop_etcd__Service}]}}
             ---
             apiVersion: source.toolkit.fluxcd.io/v1
             kind: GitRepository
@@ -39,7 +39,7 @@ final class Reconciled {
             kind: Application
             metadata: {name: shop, namespace: shop}
             spec: {source: {path: .}, syncPolicy: {automated: {enabled: true, selfHeal: true}}}
-            status: {sync: {revision: "%s"}, resources: [{kind: StatefulSet, namespace: shop, name: etcd}]}
+            status: {sync: {revision: "%s"}, resources: [{kind: StatefulSet, namespace: shop, name: etcd}, {kind: Service, namespace: shop, name: etcd}]}
             """;
 
     private Reconciled() {}
