@@ -3,6 +3,7 @@ package dev.statefulstack.sweep;
 import static dev.statefulstack.sweep.Store.name;
 import static dev.statefulstack.sweep.Store.text;
 
+import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -187,9 +188,16 @@ final class Witness {
             case "PersistentVolume" -> Volumes.policy(object);
             default ->
                 "replicas " + text(object, "/spec/replicas") + ", manifest "
-                        + object.at("/metadata/annotations")
-                                .path(Store.LAST_APPLIED)
-                                .hashCode();
+                        + manifest(object).hashCode();
         };
+    }
+
+    /** It does not matter whether an unchanged object keeps its tracking marks, because the next sync adds them. */
+    private static ObjectNode manifest(ObjectNode object) {
+        ObjectNode manifest = (ObjectNode) Store.JSON.readTree(
+                object.at("/metadata/annotations").path(Store.LAST_APPLIED).asString("{}"));
+        manifest.withObject("/metadata/labels")
+                .remove(List.of(TrackingMarks.ARGO_LABEL, TrackingMarks.FLUX_NAME, TrackingMarks.FLUX_NAMESPACE));
+        return manifest;
     }
 }
