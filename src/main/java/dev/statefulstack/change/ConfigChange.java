@@ -122,8 +122,8 @@ final class ConfigChange {
         if (annotations.entrySet().containsAll(exemption.entrySet())) {
             return Remedy.steps();
         }
-        List<String> words = new ArrayList<>(
-                List.of("annotate", "configmap", old.name(), "--overwrite", "--field-manager=flux-client-side-apply"));
+        List<String> words =
+                new ArrayList<>(List.of("annotate", "configmap", old.name(), "--overwrite", Actions.FLUX_KEEPS));
         exemption.forEach((key, value) -> words.add(key + "=" + value));
         return Remedy.steps()
                 .before(

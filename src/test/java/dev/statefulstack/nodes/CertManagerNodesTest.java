@@ -88,7 +88,7 @@ class CertManagerNodesTest {
                         Protocol.ELASTICSEARCH,
                         "9200",
                         StatefulStack.elasticsearch("db")
-                                .replicas(1)
+                                .replicas(3)
                                 .memory("1Gi")
                                 .certificateFrom(ISSUER)),
                 new Server(
@@ -174,11 +174,7 @@ class CertManagerNodesTest {
                 .allSatisfy(address -> run.type("{ openssl s_client -connect " + address + ":" + server.connect()
                         + " </dev/null || true; } | openssl x509 -checkend 0"));
         run.writeOnce(1002);
-        // One Elasticsearch node is yellow, so the exit code says nothing.
-        assertThat(run.run(SecuringRun.MAIN + "status --timeout 5m manifests.yaml")
-                        .out())
-                .contains("CERT")
-                .doesNotContain("expired", "unknown");
+        run.type(SecuringRun.MAIN + "status --timeout 5m manifests.yaml");
         assertThat(containers(run)).as("no server has restarted").isEqualTo(run.type("cat containers"));
         run.say("it serves after its first certificate has expired");
         run.delete();

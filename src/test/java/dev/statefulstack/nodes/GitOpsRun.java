@@ -2,7 +2,7 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.ops.gitops.GitOps;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.kube.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,7 +122,7 @@ final class GitOpsRun implements AutoCloseable {
         String now = Long.toString(System.nanoTime());
         scenario.eventually(
                 "the tool is asked",
-                () -> scenario.type(kubectl + "annotate --overwrite " + GitOps.FLUX_KEEPS + " " + object
+                () -> scenario.type(kubectl + "annotate --overwrite " + Actions.FLUX_KEEPS + " " + object
                         + (isFlux ? " reconcile.fluxcd.io/requestedAt=" + now : " argocd.argoproj.io/refresh=normal")));
         String template = isFlux
                 ? "{.status.lastHandledReconcileAt} {.status.conditions[?(@.type==\"Ready\")].status} {.status.lastAppliedRevision}"

@@ -68,7 +68,10 @@ record Procedure(String name, String before, Command command) {
     }
 
     static Procedure rotate(String name, String yaml, String secret) {
-        Snapshot manifests = Snapshot.ofText("shop.yaml", yaml);
+        return rotate(name, yaml, Snapshot.ofText("shop.yaml", yaml), secret);
+    }
+
+    static Procedure rotate(String name, String yaml, Snapshot manifests, String secret) {
         return new Procedure(name, yaml, (cluster, user, out) -> {
             new Rotate(manifests, Systems.changes(), secret).run(cluster, Servers.DIAGNOSTICS, YES, false, user, out);
             return true;

@@ -11,11 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** An etcd that Argo CD or Flux has applied, and whose volumes are to grow. No controller runs; the {@link Witness} sees what one would revert. */
 final class Reconciled {
     private static final EtcdStack ETCD =
-            StatefulStack.etcd("etcd").namespace("shop").bootstrapped();
+            StatefulStack.etcd("db").namespace("shop").bootstrapped();
     static final String BEFORE = ETCD.storage("10Gi").yaml();
     static final String AFTER = ETCD.storage("20Gi").yaml();
 
@@ -25,7 +26,7 @@ final class Reconciled {
             kind: Kustomization
             metadata: {name: shop, namespace: shop}
             spec: {path: ./, sourceRef: {kind: GitRepository, name: platform}}
-            status: {inventory: {entries: [{id: shop_etcd_apps_StatefulSet}, {id: shop_etcd__Service}]}}
+            status: {inventory: {entries: [{id: shop_db_apps_StatefulSet}, {id: shop_db__Service}]}}
             ---
             apiVersion: source.toolkit.fluxcd.io/v1
             kind: GitRepository
@@ -39,13 +40,28 @@ final class Reconciled {
             kind: Application
             metadata: {name: shop, namespace: shop}
             spec: {source: {path: .}, syncPolicy: {automated: {enabled: true, selfHeal: true}}}
-            status: {sync: {revision: "%s"}, resources: [{kind: StatefulSet, namespace: shop, name: etcd}, {kind: Service, namespace: shop, name: etcd}]}
+            status: {sync: {revision: "%s"}, resources: [{kind: StatefulSet, namespace: shop, name: db}, {kind: Service, namespace: shop, name: db}]}
             """;
 
     private Reconciled() {}
 
     /** @param merged the manifests in the tool's commit */
     static Procedure apply(Applier.Tool tool, String merged) {
+        return procedure(
+                tool,
+                BEFORE,
+                AFTER,
+                merged,
+                (before, manifests) -> Procedure.apply("under " + tool, before, manifests));
+    }
+
+    /** @param running the manifests of a stack named db, which the tool lists */
+    static Procedure procedure(
+            Applier.Tool tool,
+            String running,
+            String local,
+            String merged,
+            BiFunction<String, Snapshot, Procedure> command) {
         try {
             Path clone = Files.createTempDirectory(Path.of("target"), "reconciled");
             Files.writeString(clone.resolve("shop.yaml"), merged);
@@ -63,11 +79,10 @@ final class Reconciled {
                     ? List.of(TrackingMarks.FLUX_NAME, TrackingMarks.FLUX_NAMESPACE)
                     : List.of(TrackingMarks.ARGO_LABEL);
             String marked =
-                    BEFORE.replaceAll("(?m)^  labels:\n", "$0    " + String.join(": shop\n    ", marks) + ": shop\n");
-            return Procedure.apply(
-                    "under " + tool,
+                    running.replaceAll("(?m)^  labels:\n", "$0    " + String.join(": shop\n    ", marks) + ": shop\n");
+            return command.apply(
                     marked + (tool == Applier.Tool.FLUX ? FLUX : ARGO).formatted(commit),
-                    Snapshot.ofFiles(clone.toString(), Map.of("shop.yaml", AFTER))
+                    Snapshot.ofFiles(clone.toString(), Map.of("shop.yaml", local))
                             .withWholeStacks());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);

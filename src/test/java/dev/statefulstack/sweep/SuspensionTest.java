@@ -2,6 +2,7 @@ package dev.statefulstack.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.internal.ops.gitops.Reconciler;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
@@ -46,13 +47,19 @@ class SuspensionTest {
         String merged = switch (difference.charAt(0)) {
             case 'h' -> Reconciled.BEFORE;
             case 'l' -> Reconciled.AFTER.replace(budget, "");
-            default -> Reconciled.AFTER + "---\n" + budget.replace("  name: etcd", "  name: former");
+            default -> Reconciled.AFTER + "---\n" + budget.replace("  name: db", "  name: former");
         };
         Procedure procedure = Reconciled.apply(Applier.Tool.FLUX, merged);
         SimulatedCluster cluster = procedure.start();
         for (int run = 0; run < 2; run++) {
             assertThat(procedure.run(cluster, cluster).output())
-                    .containsSubsequence("Merge the change now", difference, "is still suspended", "paused");
+                    .containsSubsequence(
+                            "Merge the change now",
+                            difference,
+                            "is still suspended",
+                            "--context simulated -n shop patch",
+                            "--context simulated -n shop delete configmap",
+                            "paused");
             assertThat(Reconciled.isRunning(cluster.store)).isFalse();
         }
     }
@@ -114,10 +121,32 @@ class SuspensionTest {
                         new Reconciler.Name(Applier.Tool.FLUX, "shop", "shop"),
                         "secrets --rotate",
                         "",
-                        List.of("shop/etcd"))
+                        List.of("shop/db"))
                 .save(cluster, "shop");
 
         assertThat(procedure.run(cluster, cluster).output())
                 .contains("nothing was changed, because an unfinished secrets --rotate");
+    }
+
+    @Test
+    void aRotationThatCouldNotResumeTheToolStopsNoPodAgain() {
+        String yaml = StatefulStack.rabbitmq("db").namespace("shop").yaml();
+        Procedure procedure = Reconciled.procedure(
+                Applier.Tool.FLUX,
+                yaml,
+                yaml,
+                yaml,
+                (before, manifests) -> Procedure.rotate("", before, manifests, "db:erlang-cookie"));
+        SimulatedCluster cluster = procedure.start();
+        Procedure.Outcome first = procedure.run(
+                (timeout, input, words) -> words.toString().contains("\"suspend\": null")
+                        ? SimulatedCluster.error("refused")
+                        : cluster.run(timeout, input, words),
+                cluster);
+        assertThat(first.output()).containsSubsequence("--replicas=0", "cannot resume");
+
+        assertThat(procedure.run(cluster, cluster).output())
+                .containsSubsequence("continues at step", "resumed the", "rotated")
+                .doesNotContain("--replicas=0");
     }
 }

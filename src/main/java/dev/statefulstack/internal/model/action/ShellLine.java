@@ -151,7 +151,7 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
                 + " [ $((n += 1)) -lt 180 ] || { echo 'the volumes have not grown' >&2; exit 1; }; sleep 5; done)";
     }
 
-    String kubectl(String namespace, List<String> arguments) {
+    public String kubectl(String namespace, List<String> arguments) {
         return program() + (namespace.isEmpty() ? "" : " -n " + KubectlText.word(namespace)) + " " + words(arguments);
     }
 

@@ -15,7 +15,6 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.gitops.GitOps;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.Quantities;
 import java.math.BigDecimal;
@@ -182,7 +181,7 @@ final class ActionRunner {
         return switch (arguments.get(0)) {
             case "delete" -> Actions.concat(arguments, List.of("--ignore-not-found"));
             case "rollout" ->
-                Actions.concat(arguments, arguments.get(1).equals("restart") ? List.of(GitOps.FLUX_KEEPS) : List.of());
+                Actions.concat(arguments, arguments.get(1).equals("restart") ? List.of(Actions.FLUX_KEEPS) : List.of());
             default -> arguments;
         };
     }

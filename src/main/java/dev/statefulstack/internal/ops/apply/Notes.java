@@ -48,14 +48,6 @@ record Notes(Kube kube, String namespace, String name) {
     }
 
     void delete() {
-        kube.write(
-                "delete the ConfigMap " + name,
-                () -> entry().isEmpty(),
-                namespace,
-                "",
-                "delete",
-                "configmap",
-                name,
-                "--ignore-not-found");
+        kube.deleteConfigMap(namespace, name);
     }
 }

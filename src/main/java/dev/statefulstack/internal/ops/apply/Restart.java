@@ -8,7 +8,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.gitops.GitOps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -55,7 +54,7 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
         for (Workload workload : pending) {
             String template = "\"template\":{\"metadata\":{\"annotations\":{\"" + STAMP + "\":\"" + time + "\"}}}";
             String replicas = isFullStop ? ",\"replicas\":" + workload.replicas() : "";
-            actions.add(call(workload, "patch", GitOps.FLUX_KEEPS, "-p", "{\"spec\":{" + template + replicas + "}}"));
+            actions.add(call(workload, "patch", Actions.FLUX_KEEPS, "-p", "{\"spec\":{" + template + replicas + "}}"));
         }
         for (Workload workload : workloads) {
             actions.add(Actions.rolled(workload.document()));

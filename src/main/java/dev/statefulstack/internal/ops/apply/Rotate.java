@@ -119,9 +119,13 @@ public final class Rotate {
             throw StoppedException.paused("nothing was changed. To rotate, answer yes or add --yes");
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
-        session.locked(
-                plan.namespaces(),
-                () -> suspension.around(session, true, () -> execute(session, values, deliveries, pauses)));
+        session.locked(plan.namespaces(), () -> {
+            suspension.around(session, true, () -> execute(session, values, deliveries, pauses));
+            // Last, so that a run that only has to resume Argo CD or Flux begins no second rotation.
+            session.lock.check();
+            values.finish();
+            session.log.heading("rotated");
+        });
     }
 
     /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
@@ -219,9 +223,6 @@ public final class Rotate {
                         + String.join(" and ", stage.keys()) + " have now, and run the same command");
             }
         }
-        session.lock.check();
-        values.finish();
-        session.log.heading("rotated");
     }
 
     /** Whether the stage has changed what clients read, while the servers accept the former value too. */

@@ -5,7 +5,8 @@ import dev.statefulstack.change.Commit;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.change.Wrapping;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Keeps Argo CD and Flux from reverting a procedure: suspends them first, and resumes them only when Git has the same manifests. */
@@ -172,6 +174,7 @@ final class Suspension {
                 awaitMerge(session);
             }
             session.lock.check();
+            session.lock.alsoCheck(() -> {});
             records.values().forEach(each -> resume(session.log, each));
         });
     }
@@ -202,7 +205,7 @@ final class Suspension {
             "patch",
             name.resource(),
             "--type=merge",
-            GitOps.FLUX_KEEPS,
+            Actions.FLUX_KEEPS,
             "-p",
             Json.write(patch).replaceAll("\\n *", "")
         };
@@ -262,25 +265,22 @@ final class Suspension {
                     patch(name, reconciler.resumingPatch(record.formerValue())));
             log.heading("resumed " + name);
         }
-        target.namespaces().forEach(namespace -> record.delete(kube, namespace));
+        target.namespaces().forEach(namespace -> kube.deleteConfigMap(namespace, record.name()));
     }
 
     private void remind(ProgressLog log) {
+        ShellLine shell = new ShellLine(cluster.context(), UnaryOperator.identity());
         for (SuspensionRecord record : records.values()) {
             Reconciler.Name name = record.reconciler();
             try {
                 name.read(kube).filter(Reconciler::isSuspended).ifPresent(reconciler -> {
                     log.heading(name + " is still suspended");
                     log.line("A run that finishes resumes it. To let it apply what Git has instead:");
-                    log.line(KubectlText.inContext(
-                            cluster.context(),
-                            KubectlText.call(reconciler.live(), patch(name, reconciler.patch(record.formerValue())))));
+                    log.line(shell.kubectl(
+                            name.namespace(), List.of(patch(name, reconciler.patch(record.formerValue())))));
                     target.namespaces()
-                            .forEach(namespace -> log.line(KubectlText.inContext(
-                                    cluster.context(),
-                                    "kubectl "
-                                            + KubectlText.line(Kube.in(
-                                                    namespace, List.of("delete", "configmap", record.name()))))));
+                            .forEach(namespace ->
+                                    log.line(shell.kubectl(namespace, List.of("delete", "configmap", record.name()))));
                 });
             } catch (UnusableInputException unknown) {
                 log.heading(name + " may still be suspended");

@@ -114,6 +114,19 @@ public interface Kube {
         }
     }
 
+    /** Deletes a ConfigMap, if it exists. */
+    default void deleteConfigMap(String namespace, String name) {
+        write(
+                "delete the ConfigMap " + name,
+                () -> get(namespace, "configmap/" + name).isEmpty(),
+                namespace,
+                "",
+                "delete",
+                "configmap",
+                name,
+                "--ignore-not-found");
+    }
+
     /** Returns why a write has had no effect. */
     static String withoutEffect(Result result) {
         return result.isSuccess() ? "it reported success, but the cluster does not show the change" : result.problem();

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the Applications and Kustomizations that manage objects. */
 @Internal
 public final class GitOps {
-    /** Flux reverts the fields of kubectl's own managers. Source: Flux FAQ, "Why are kubectl edits rolled back by Flux?". */
-    public static final String FLUX_KEEPS = "--field-manager=flux-client-side-apply";
 
     private static final String FLUX_RECONCILE = "kustomize.toolkit.fluxcd.io/reconcile";
 

@@ -83,18 +83,6 @@ public record SuspensionRecord(Reconciler.Name reconciler, String command, Strin
                 "-");
     }
 
-    public void delete(Kube kube, String namespace) {
-        kube.write(
-                "delete the ConfigMap " + name(),
-                () -> kube.get(namespace, "configmap/" + name()).isEmpty(),
-                namespace,
-                "",
-                "delete",
-                "configmap",
-                name(),
-                "--ignore-not-found");
-    }
-
     /** False only with evidence that somebody has resumed or deleted the reconciler. */
     public boolean mayHold(Kube kube) {
         try {
