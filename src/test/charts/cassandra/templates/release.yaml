@@ -112,6 +112,8 @@ spec:
               value: '$(POD_IP)'
             - name: MAX_HEAP_SIZE
               value: 512M
+            - name: HEAP_NEWSIZE
+              value: 100M
           resources:
             limits:
               memory: 2Gi

@@ -15,7 +15,10 @@ public final class Await {
     /** A call that can fail asks a server, and takes the processor from those that it waits for. */
     private static final Duration BETWEEN_CALLS = Duration.ofMillis(500);
 
-    private Await() {}
+    /** A long wait prints its last failure this often, so that a test that cannot pass shows why before its limit. */
+private static final Duration REPORT = Duration.ofSeconds(90);
+
+private Await() {}
 
     /**
      * Until the condition is true.
@@ -41,14 +44,19 @@ public final class Await {
     /** With a longer pause between two calls, for those that are expensive. */
     public static <T> T success(String what, Duration limit, Duration pause, Callable<T> call) {
         long end = System.nanoTime() + limit.toNanos();
-        while (true) {
+long report = System.nanoTime() + REPORT.toNanos();
+while (true) {
             try {
                 return call.call();
             } catch (Exception | AssertionError e) {
                 if (System.nanoTime() > end) {
                     throw new AssertionError("after " + limit.toSeconds() + " s still not so: " + what, e);
                 }
-                pause(pause);
+                if (System.nanoTime() > report) {
+System.out.println("still waiting until " + what + ": " + e);
+report = System.nanoTime() + REPORT.toNanos();
+}
+pause(pause);
             }
         }
     }

@@ -155,7 +155,7 @@ class TakeOverNodesTest {
                             () -> {
                                 // As the page says. Otherwise, logins fail while the one node with the users restarts.
                                 query.apply("ALTER KEYSPACE system_auth" + copies);
-                                run.type(nodetool + "repair system_auth");
+                                run.type(nodetool + "repair --full system_auth");
                                 query.apply("CREATE KEYSPACE IF NOT EXISTS shop" + copies);
                                 query.apply("CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY)");
                             },
