@@ -20,13 +20,14 @@ postgresql() {
   without server wget gcc git
   chroot server /usr/bin/localedef -i en_US -f UTF-8 en_US.UTF-8
   version=$(version_of "postgresql-$2")
+  patroni=$(version_of patroni)
   programs="PATH=/usr/lib/postgresql/$2/bin:$path"
 }
 
 postgresql_image() {
   # Python cannot keep compiled files in a read-only image, and would compile them at each start.
   chroot server /usr/bin/python3 -m compileall -q --invalidation-mode unchecked-hash /usr/lib >/dev/null || true
-  image "timescale/timescaledb-ha:pg$version-patroni$(version_of patroni)" '"Env":["'"$programs"'","PGDATA=/home/postgres/pgdata/data",
+  image "timescale/timescaledb-ha:pg$version-patroni$patroni" '"Env":["'"$programs"'","PGDATA=/home/postgres/pgdata/data",
     "LC_ALL=C.UTF-8","LANG=C.UTF-8","PAGER=","PGBACKREST_CONFIG=/home/postgres/pgdata/backup/pgbackrest.conf",
     "PGBACKREST_STANZA=poddb"],"User":"postgres","WorkingDir":"/home/postgres","StopSignal":"SIGINT","Cmd":["postgres"]' server
 }
