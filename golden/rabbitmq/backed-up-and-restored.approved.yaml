@@ -810,6 +810,8 @@ data:
     -define(BEGUN, <<"begun">>).
     -define(WITHOUT_LINKS, <<"without-links">>).
     -define(COMPLETE, <<"yes">>).
+    %% The cluster began without a restore. It may have only declared definitions, so nothing else shows that it is not new.
+    -define(ORIGINAL, <<"original">>).
     %% The files that nodes import at each start.
     -define(DECLARED, "/etc/rabbitmq/definitions").
 
@@ -818,6 +820,9 @@ data:
         run(Command, File, hd(running(Nodes)));
     main(["running" | Nodes]) ->
         running(Nodes);
+    main(["mark-original" | Nodes]) ->
+        Node = hd(running(Nodes)),
+        state(Node) =/= not_found orelse set_state(Node, ?ORIGINAL);
     main(["all-running" | Nodes]) ->
         length(running(Nodes)) =:= length(Nodes) orelse fail("not all nodes are running", []);
     %% A refused restore must not stop the backups.
@@ -831,6 +836,7 @@ data:
         Node = hd(running(Nodes)),
         io:format("~s~n", [case {state(Node), wants_links()} of
             {not_found, _} -> refuse(foreign(Node)), "definitions";
+            {?ORIGINAL, _} -> refuse("backups of its own", []);
             {?BEGUN, _} -> "definitions";
             {?WITHOUT_LINKS, true} -> "links";
             _ -> "nothing"
@@ -902,8 +908,11 @@ data:
     refuse([]) ->
         ok;
     refuse([{Kind, Name} | _]) ->
-        fail("the cluster has ~ts, such as '~ts', so nothing is restored: remove .definitionsRestoredFrom, or restore into a new stack"
-             " before clients connect", [Kind, maps:get(<<"name">>, Name)]).
+        refuse("~ts, such as '~ts'", [Kind, maps:get(<<"name">>, Name)]).
+
+    refuse(Evidence, Values) ->
+        fail("the cluster has " ++ Evidence ++ ", so nothing is restored: remove .definitionsRestoredFrom, or restore into a new stack"
+             " before clients connect", Values).
 
     export(Node) ->
         call(Node, rabbit_json, encode, [call(Node, rabbit_definitions, all_definitions, [])]).
@@ -1000,6 +1009,8 @@ data:
 
     take() {
       definitions export "$1/definitions.json"
+      # A cluster without a majority takes no write, but still needs its backup.
+      [ -n "$has_source" ] || definitions mark-original || say 'the next backup tries again to mark the cluster as not new'
       size=$(bytes_of "$1/definitions.json")
     }
 

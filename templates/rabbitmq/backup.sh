@@ -12,6 +12,8 @@ is_ready() { if [ -n "$has_source" ]; then definitions settled; else definitions
 
 take() {
   definitions export "$1/definitions.json"
+  # A cluster without a majority takes no write, but still needs its backup.
+  [ -n "$has_source" ] || definitions mark-original || say 'the next backup tries again to mark the cluster as not new'
   size=$(bytes_of "$1/definitions.json")
 }
 

@@ -7,6 +7,8 @@
 -define(BEGUN, <<"begun">>).
 -define(WITHOUT_LINKS, <<"without-links">>).
 -define(COMPLETE, <<"yes">>).
+%% The cluster began without a restore. It may have only declared definitions, so nothing else shows that it is not new.
+-define(ORIGINAL, <<"original">>).
 %% The files that nodes import at each start.
 -define(DECLARED, "@{declared}").
 
@@ -15,6 +17,9 @@ main([Command, File | Nodes])
     run(Command, File, hd(running(Nodes)));
 main(["running" | Nodes]) ->
     running(Nodes);
+main(["mark-original" | Nodes]) ->
+    Node = hd(running(Nodes)),
+    state(Node) =/= not_found orelse set_state(Node, ?ORIGINAL);
 main(["all-running" | Nodes]) ->
     length(running(Nodes)) =:= length(Nodes) orelse fail("not all nodes are running", []);
 %% A refused restore must not stop the backups.
@@ -28,6 +33,7 @@ main(["missing" | Nodes]) ->
     Node = hd(running(Nodes)),
     io:format("~s~n", [case {state(Node), wants_links()} of
         {not_found, _} -> refuse(foreign(Node)), "definitions";
+        {?ORIGINAL, _} -> refuse("backups of its own", []);
         {?BEGUN, _} -> "definitions";
         {?WITHOUT_LINKS, true} -> "links";
         _ -> "nothing"
@@ -99,8 +105,11 @@ foreign(Node) ->
 refuse([]) ->
     ok;
 refuse([{Kind, Name} | _]) ->
-    fail("the cluster has ~ts, such as '~ts', so nothing is restored: remove .definitionsRestoredFrom, or restore into a new stack"
-         " before clients connect", [Kind, maps:get(<<"name">>, Name)]).
+    refuse("~ts, such as '~ts'", [Kind, maps:get(<<"name">>, Name)]).
+
+refuse(Evidence, Values) ->
+    fail("the cluster has " ++ Evidence ++ ", so nothing is restored: remove .definitionsRestoredFrom, or restore into a new stack"
+         " before clients connect", Values).
 
 export(Node) ->
     call(Node, rabbit_json, encode, [call(Node, rabbit_definitions, all_definitions, [])]).

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.Test;
  * backup fails its restore test.
  */
 class BackupNodesTest {
+    private static final String RESTORE_JOB =
+            "$(kubectl -n production get jobs -o name | grep rabbitmq-restore-[0-9a-f]*$)";
+
     private static final String UNREADABLE = "cannot read the backup";
 
     @Test
@@ -323,12 +326,12 @@ class BackupNodesTest {
 
             run.in("rabbitmq-0", "rabbitmqctl delete_user former");
             run.scenario.apply(rabbitMq.definitionsRestoredFrom(source).yaml());
-            run.scenario.eventually(
-                    "the Job refuses",
-                    () -> assertThat(
-                                    run.scenario.type(
-                                            "kubectl -n production logs $(kubectl -n production get jobs -o name | grep rabbitmq-restore-[0-9a-f]*$)"))
-                            .contains("error: the cluster has queues"));
+            restoreIsRefused(run, "backups of its own");
+            // As in a cluster that only an older version has backed up.
+            run.in("rabbitmq-0", "rabbitmqctl clear_global_parameter statefulstack_restored");
+            run.scenario.type("kubectl -n production delete --cascade=foreground " + RESTORE_JOB);
+            run.scenario.apply(rabbitMq.definitionsRestoredFrom(source).yaml());
+            restoreIsRefused(run, "queues");
             assertThat(run.in("rabbitmq-0", "rabbitmqctl -q list_users")).doesNotContain("former");
             run.succeeds("--now");
 
@@ -344,6 +347,13 @@ class BackupNodesTest {
                     rabbitMq.definitionsAndLinksRestoredFrom(source).yaml());
             assertThat(run.in("rabbitmq-0", links)).contains("drain", "origin");
         }
+    }
+
+    private static void restoreIsRefused(BackupRun run, String evidence) {
+        run.scenario.eventually(
+                "the Job refuses",
+                () -> assertThat(run.scenario.type("kubectl -n production logs " + RESTORE_JOB))
+                        .contains("error: the cluster has " + evidence));
     }
 
     /** The S3 module is not on Maven Central, so the snapshots go to a directory that all nodes mount. */
