@@ -40,9 +40,11 @@ final class PatroniHealth {
         String address = "'127.0.0.1', " + Patroni.API_PORT + ", timeout=15";
         boolean hasTls = Nodes.maps(server.container(), "volumeMounts").stream()
                 .anyMatch(mount -> Nodes.text(mount, "mountPath").equals(SecurePaths.MEMBERS));
+        // From 3.13 on, Python would reject a CA without the key usage extension, which the servers accept.
         String connect = hasTls
-                ? "import http.client as h, ssl; c = h.HTTPSConnection(" + address
-                        + ", context=ssl.create_default_context(cafile='" + PostgreSqlConfig.MEMBERS_CA + "'))"
+                ? "import http.client as h, ssl; x = ssl.create_default_context(cafile='" + PostgreSqlConfig.MEMBERS_CA
+                        + "'); x.verify_flags &= ~ssl.VERIFY_X509_STRICT; c = h.HTTPSConnection(" + address
+                        + ", context=x)"
                 : "import http.client as h; c = h.HTTPConnection(" + address + ")";
         // One print, so that a failed request leaves no partial answer. Without a replayed commit, the age is that of
         // the epoch.

@@ -3,9 +3,12 @@ package dev.statefulstack.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
@@ -121,5 +124,20 @@ class PostgreSqlSecurityTest {
         assertThat(SECURE.monitoring(Prometheus.withoutOperator()).yaml())
                 .containsOnlyOnce("scheme: https")
                 .containsPattern("shop/patroni\\s+scheme: https\\s+tls_config:\\s+insecure_skip_verify: true");
+    }
+
+    /** From 3.13 on, Python's default rejects a CA that a plain {@code openssl req -x509} has made. */
+    @Test
+    void scriptsAndTheHealthCheckAcceptACaWithoutKeyUsage() {
+        String yaml = StatefulStack.postgresql("db").namespace("shop").secure().yaml();
+        Workload set =
+                Workload.statefulSetsIn(Snapshot.ofText("db", yaml).documents()).get(0);
+
+        for (String code :
+                List.of(yaml, PatroniHealth.of(Server.first(set)).program().toString())) {
+            assertThat(Stream.of(code.split("create_default_context", -1)).skip(1))
+                    .isNotEmpty()
+                    .allMatch(rest -> rest.contains("verify_flags &= ~ssl.VERIFY_X509_STRICT"));
+        }
     }
 }
