@@ -38,6 +38,7 @@ final class CassandraDiagnosis {
                         List.of("nodetool", "status"),
                         "Status=Up/Down",
                         answer -> ring(answer, node(set)))
+                .slow()
                 // With LOCAL_JMX=no, nodetool needs a JMX password.
                 .unless("SecurityException");
     }

@@ -51,6 +51,7 @@ final class KafkaHealth {
                             List.of("bash", "-c", describe + " && echo described"),
                             "(?m)^described$",
                             KafkaHealth::partitions)
+                    .slow()
                     .unless(REJECTED));
         }
         if (!server.setting(ConfigKey.LOG_DIRS).isEmpty()) {
@@ -70,6 +71,7 @@ final class KafkaHealth {
                         List.of("bash", "-c", describe),
                         "(?m)^NodeId\\s",
                         answer -> laggingVoters(broker, answer))
+                .slow()
                 .unless(REJECTED);
     }
 

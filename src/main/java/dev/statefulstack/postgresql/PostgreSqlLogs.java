@@ -35,10 +35,13 @@ final class PostgreSqlLogs {
                                     .next("patronictl", "list"))
                     .until("bootstrap gate: (this volume is empty;|this member has joined)|trying to bootstrap"),
             // Sources: patroni/patroni patroni/dcs/etcd.py, which logs this only at its start, and pull request 3580.
-LogMessage.of("INFO: waiting on etcd", Fact.cause("Patroni cannot use the etcd that holds its leader lock")
-.why("check that the etcd runs, and that its NetworkPolicy admits this pod. An etcd with authentication needs Patroni 4.1.1 or newer"))
-.until("Lock owner: |no action\\. I am"),
-// The primary logs the same error without the prefix.
+            LogMessage.of(
+                            "INFO: waiting on etcd",
+                            Fact.cause("Patroni cannot use the etcd that holds its leader lock")
+                                    .why(
+                                            "check that the etcd runs, and that its NetworkPolicy admits this pod. An etcd with authentication needs Patroni 4.1.1 or newer"))
+                    .until("Lock owner: |no action\\. I am"),
+            // The primary logs the same error without the prefix.
             LogMessage.of(
                             "could not receive data from WAL stream: .*has already been removed"
                                     + "|could not start WAL streaming: .*(can no longer|not in this server's history)",

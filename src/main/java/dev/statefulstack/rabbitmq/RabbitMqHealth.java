@@ -15,17 +15,18 @@ final class RabbitMqHealth {
 
     static HealthCheck question(Server server) {
         return HealthCheck.of(
-                server.text("name"),
-                List.of("rabbitmqctl", "cluster_status", "--formatter", "json"),
-                "\"running_nodes\"",
-                answer -> {
-                    List<Fact> facts = new ArrayList<>(alarms(answer));
-                    String problem = membership(answer, server.replicas());
-                    if (!problem.isEmpty()) {
-                        facts.add(Fact.degraded(problem));
-                    }
-                    return facts;
-                });
+                        server.text("name"),
+                        List.of("rabbitmqctl", "cluster_status", "--formatter", "json"),
+                        "\"running_nodes\"",
+                        answer -> {
+                            List<Fact> facts = new ArrayList<>(alarms(answer));
+                            String problem = membership(answer, server.replicas());
+                            if (!problem.isEmpty()) {
+                                facts.add(Fact.degraded(problem));
+                            }
+                            return facts;
+                        })
+                .slow();
     }
 
     /** Source: rabbitmq/rabbitmq-server rabbit_alarm.erl. A node logs only its own alarms as set. */

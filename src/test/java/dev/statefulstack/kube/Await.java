@@ -16,9 +16,9 @@ public final class Await {
     private static final Duration BETWEEN_CALLS = Duration.ofMillis(500);
 
     /** A long wait prints its last failure this often, so that a test that cannot pass shows why before its limit. */
-private static final Duration REPORT = Duration.ofSeconds(90);
+    private static final Duration REPORT = Duration.ofSeconds(90);
 
-private Await() {}
+    private Await() {}
 
     /**
      * Until the condition is true.
@@ -44,8 +44,8 @@ private Await() {}
     /** With a longer pause between two calls, for those that are expensive. */
     public static <T> T success(String what, Duration limit, Duration pause, Callable<T> call) {
         long end = System.nanoTime() + limit.toNanos();
-long report = System.nanoTime() + REPORT.toNanos();
-while (true) {
+        long report = System.nanoTime() + REPORT.toNanos();
+        while (true) {
             try {
                 return call.call();
             } catch (Exception | AssertionError e) {
@@ -53,10 +53,10 @@ while (true) {
                     throw new AssertionError("after " + limit.toSeconds() + " s still not so: " + what, e);
                 }
                 if (System.nanoTime() > report) {
-System.out.println("still waiting until " + what + ": " + e);
-report = System.nanoTime() + REPORT.toNanos();
-}
-pause(pause);
+                    System.out.println("still waiting until " + what + ": " + e);
+                    report = System.nanoTime() + REPORT.toNanos();
+                }
+                pause(pause);
             }
         }
     }

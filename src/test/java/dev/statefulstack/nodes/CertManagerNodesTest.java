@@ -59,7 +59,8 @@ class CertManagerNodesTest {
             assertThat(scenario.type("statefulstack plan --live manifests.yaml"))
                     .isEqualTo("nothing changes\n");
             if (Boolean.getBoolean("status.benchmark")) {
-                scenario.say(scenario.type(Path.of("src/benchmark/status.sh").toAbsolutePath() + " production 3"));
+                scenario.say(scenario.type("STATEFULSTACK_CACHE=$PWD/cache "
+                        + Path.of("src/benchmark/status.sh").toAbsolutePath() + " production"));
             }
         }
     }

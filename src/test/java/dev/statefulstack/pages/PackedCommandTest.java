@@ -135,7 +135,7 @@ class PackedCommandTest {
                 unpacked.resolve("lib/first-start.jsh").toString());
 
         assertThat(result.exitCode()).as(result.err()).isZero();
-        assertThat(result.err()).contains("[pdb-blocks-all-drains]");
+        assertThat(result.err()).contains("[pdb-blocks-all-drains]", "kafka-0 does not answer");
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ final class PodTimeout {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait for each answer of a server, such as 90s. Default: ${DEFAULT-VALUE}")
+            description = "How long to wait for the answers of each pod, such as 90s. Default: ${DEFAULT-VALUE}")
     private String timeout = "30s";
 
     Duration duration() {

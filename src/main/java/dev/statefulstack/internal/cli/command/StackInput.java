@@ -3,6 +3,7 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,7 +58,7 @@ final class StackInput {
             throw new UnusableInputException(
                     "no stack was named\n  fix: put its name first. statefulstack status lists the stacks");
         }
-        Found found = all(err);
+        Found found = find(err, true, LiveStacks::read);
         if (found.stacks().isEmpty()) {
             throw new UnusableInputException(
                     "the cluster has no stack " + found.absent().get(0) + "\n  fix: run statefulstack apply");
@@ -70,7 +72,7 @@ final class StackInput {
 
     /** Finds the stack in which NAME is a member's pod. */
     Named ofPod(PrintStream err) throws Problem {
-        Found found = find(err, false);
+        Found found = find(err, false, LiveStacks::read);
         List<LiveStack> stacks = found.stacks().stream()
                 .filter(stack -> stack.member(name()).isPresent())
                 .toList();
@@ -85,21 +87,28 @@ final class StackInput {
     }
 
     /** Finds the stack that NAME selects, or else all of the manifests, or else all in the namespace. */
-    Found all(PrintStream err) throws Problem {
-        return find(err, hasName());
+    Found allWithoutPods(PrintStream err) throws Problem {
+        return find(err, hasName(), LiveStacks::readWithoutPods);
     }
 
-    private Found find(PrintStream err, boolean isByName) throws Problem {
+    private interface Lookup {
+        List<LiveStack> read(Kube kube, String namespace, Map<String, Administration> systems);
+    }
+
+    private Found find(PrintStream err, boolean isByName, Lookup lookup) throws Problem {
         if (name != null && !hasName()) {
             input.name(name);
         }
-        Map<String, Administration> systems = Systems.administrations();
+
         String chosen = namespace == null ? "" : namespace;
         if (!input.isGiven()) {
+            // Loading the systems takes as long as asking kubectl for its context.
+            var loaded = CompletableFuture.supplyAsync(Systems::administrations);
             Cluster cluster = input.clusterWithoutManifests(err);
-            List<LiveStack> live = LiveStacks.read(cluster.kube(), chosen, systems);
+            List<LiveStack> live = lookup.read(cluster.kube(), chosen, loaded.join());
             return new Found(cluster, select(live, isByName, LiveStacks.describe(chosen)), List.of());
         }
+        Map<String, Administration> systems = Systems.administrations();
         List<LiveStack> declared = LiveStacks.in(input.manifests(err).documents(), systems).stream()
                 .filter(stack -> chosen.isEmpty()
                         || stack.namespace().isEmpty()
@@ -113,7 +122,7 @@ final class StackInput {
             byNamespace
                     .computeIfAbsent(
                             stack.namespace().isEmpty() ? chosen : stack.namespace(),
-                            each -> LiveStacks.read(found.cluster().kube(), each, systems))
+                            each -> lookup.read(found.cluster().kube(), each, systems))
                     .stream()
                     .filter(live ->
                             live.name().equals(stack.name()) && live.system().equals(stack.system()))

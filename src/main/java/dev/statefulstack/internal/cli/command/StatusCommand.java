@@ -50,7 +50,7 @@ final class StatusCommand implements Callable<Integer> {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "status", () -> {
             Duration limit = timeout.duration();
-            StackInput.Found found = input.all(commands.err);
+            StackInput.Found found = input.allWithoutPods(commands.err);
             Status status = Status.read(
                     found.cluster().kube(),
                     found.stacks(),

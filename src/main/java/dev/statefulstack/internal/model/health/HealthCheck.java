@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param answer is found in every valid response, on standard output or standard error; other output is an error message
  * @param facts what a response proves
  * @param typed a short command that shows a person the same; empty if there is none
+ * @param isSlow whether the program starts a JVM or an Erlang VM, which takes seconds
  */
 @Internal
 public record HealthCheck(
@@ -23,7 +24,8 @@ public record HealthCheck(
         List<String> program,
         Pattern answer,
         Function<String, List<Fact>> facts,
-        List<String> typed) {
+        List<String> typed,
+        boolean isSlow) {
     /** The messages of runc and crun, and those of shells, env and timeout. */
     private static final String NO_TOOL = "executable file (`.*` )?not found|exec: .*: no such file or directory"
             + "|(?m)^(\\S*sh|env|timeout): .*(not found|No such file or directory)$";
@@ -46,18 +48,29 @@ public record HealthCheck(
                     String what = problem.apply(text);
                     return what.isEmpty() ? List.of() : List.of(Fact.degraded(what));
                 },
-                List.of());
+                List.of(),
+                false);
     }
 
     /** For answers that prove any number of facts. */
     public static HealthCheck of(
             String container, List<String> program, String answer, Function<String, List<Fact>> facts) {
-        return new HealthCheck(container, program, Pattern.compile(answer), facts, List.of());
+        return new HealthCheck(container, program, Pattern.compile(answer), facts, List.of(), false);
     }
 
     /** Sets what {@code doctor} suggests in place of a program that is a whole script. */
     public HealthCheck typedAs(String... command) {
-        return new HealthCheck(container, program, answer, facts, List.of(command));
+        return new HealthCheck(container, program, answer, facts, List.of(command), isSlow);
+    }
+
+    /** Marks a program that {@linkplain #isSlow takes seconds to start}. */
+    public HealthCheck slow() {
+        return new HealthCheck(container, program, answer, facts, typed, true);
+    }
+
+    /** Whether an error says that the image lacks the program. */
+    public static boolean isMissingTool(String error) {
+        return Pattern.compile(NO_TOOL).matcher(error).find();
     }
 
     /**
@@ -70,7 +83,8 @@ public record HealthCheck(
                 program,
                 Pattern.compile("(?:" + answer.pattern() + ")|(?:" + error + ")"),
                 text -> answer.matcher(text).find() ? facts.apply(text) : List.of(Fact.unchecked()),
-                typed);
+                typed,
+                isSlow);
     }
 
     /** The same for an image without the program. */

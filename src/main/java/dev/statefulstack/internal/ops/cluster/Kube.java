@@ -29,6 +29,10 @@ public interface Kube {
             return new Result(NO_EXIT, "", why);
         }
 
+        public Result withOut(String text) {
+            return new Result(exitCode, text, err);
+        }
+
         public boolean isSuccess() {
             return exitCode == 0;
         }
@@ -54,6 +58,11 @@ public interface Kube {
 
     /** Runs kubectl. A call that times out is killed, and its result {@linkplain Result#isUnfinished says so}. */
     Result run(Duration timeout, String input, List<String> arguments);
+
+    /** Like {@link #run}, but a call that times out keeps what it has printed. The caller must tell which part is complete. */
+    default Result runKeepingOutput(Duration timeout, String input, List<String> arguments) {
+        return run(timeout, input, arguments);
+    }
 
     /** Puts the namespace first, because what follows {@code --} belongs to a program in a pod. */
     static List<String> in(String namespace, List<String> arguments) {

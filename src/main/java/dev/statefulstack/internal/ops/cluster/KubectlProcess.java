@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +61,12 @@ record KubectlProcess(String context) implements Kube, Foreground {
 
     @Override
     public Result run(Duration timeout, String input, List<String> arguments) {
+        Result result = runKeepingOutput(timeout, input, arguments);
+        return result.isUnfinished() ? result.withOut("") : result;
+    }
+
+    @Override
+    public Result runKeepingOutput(Duration timeout, String input, List<String> arguments) {
         List<String> command = command(arguments);
         int seconds = Math.toIntExact(timeout.toSeconds());
         try {
@@ -70,8 +75,9 @@ record KubectlProcess(String context) implements Kube, Foreground {
                     run.exitCode(),
                     new String(run.out(), StandardCharsets.UTF_8),
                     LOG.matcher(run.err()).replaceAll("").strip());
-        } catch (TimeoutException e) {
-            return Result.unfinished("kubectl timed out after " + Counts.of(seconds, "second"));
+        } catch (Subprocess.TimedOut e) {
+            return Result.unfinished("kubectl timed out after " + Counts.of(seconds, "second"))
+                    .withOut(e.out());
         } catch (IOException e) {
             return Result.unfinished("kubectl cannot be run: " + e.getMessage());
         } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -9,7 +10,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs calls to pods in parallel, so that the timeouts of hung servers do not add up. */
 @Internal
@@ -17,7 +21,10 @@ public final class ParallelCalls {
     private static final int THREADS = 8;
 
     /** For a command that a person waits for. Each call is a kubectl process, so there is still a limit. */
-    public static final int MANY = 32;
+    private static final int MANY = 32;
+
+    /** The CPU time that the start of a kubectl takes on a slow machine. */
+    private static final Duration START = Duration.ofMillis(200);
 
     private ParallelCalls() {}
 
@@ -26,8 +33,24 @@ public final class ParallelCalls {
         return map(inputs, THREADS, call);
     }
 
-    /** The same with another limit for the calls that run at once. */
-    public static <T, R> List<R> map(List<T> inputs, int limit, Function<T, R> call) {
+    /**
+     * Runs calls that a person waits for. Processes that start together all start late, so if there are slow calls, these come first,
+     * and the calls start only as fast as the CPUs allow.
+     */
+    public static void run(List<Runnable> slow, List<Runnable> quick) {
+        List<Runnable> all = Stream.concat(slow.stream(), quick.stream()).toList();
+        int cpus = Runtime.getRuntime().availableProcessors();
+        long pause = slow.isEmpty() ? 0 : START.toNanos();
+        long begin = System.nanoTime();
+        map(IntStream.range(0, all.size()).boxed().toList(), MANY, index -> {
+            int round = Math.min(index, MANY) / cpus;
+            LockSupport.parkNanos(begin + round * pause - System.nanoTime());
+            all.get(index).run();
+            return index;
+        });
+    }
+
+    private static <T, R> List<R> map(List<T> inputs, int limit, Function<T, R> call) {
         ExecutorService threads = Executors.newFixedThreadPool(limit);
         try {
             List<Callable<R>> calls = new ArrayList<>();
@@ -43,7 +66,7 @@ public final class ParallelCalls {
             Thread.currentThread().interrupt();
             throw new UnusableInputException("interrupted while querying the servers");
         } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
+            throw e.getCause() instanceof UnusableInputException known ? known : new IllegalStateException(e);
         } finally {
             threads.shutdownNow();
         }

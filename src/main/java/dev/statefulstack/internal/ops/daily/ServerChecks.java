@@ -12,22 +12,26 @@ import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the members of one stack say about themselves: {@code doctor}'s health checks, their roles, and their disks. */
 final class ServerChecks {
     private final LiveStack stack;
+    private final Predicate<LiveStack.Member> runs;
     private final List<Answers.Query> health = new ArrayList<>();
     private final Map<String, Answers.Query> disks = new HashMap<>();
 
-    ServerChecks(LiveStack stack, List<Diagnostics> systems) {
+    ServerChecks(LiveStack stack, Predicate<LiveStack.Member> runs, List<Diagnostics> systems) {
         this.stack = stack;
+        this.runs = runs;
         for (LiveStack.Member member : stack.members()) {
             List<String> paths = volumes(member.set());
             if (!paths.isEmpty()
@@ -35,15 +39,19 @@ final class ServerChecks {
                 disks.put(member.name(), new Answers.Query(member, DiskSpace.question(member.container(), paths)));
             }
             for (Diagnostics system : systems) {
-                if (member.isRunning() && system.owns().test(member.set())) {
+                if (runs.test(member) && system.owns().test(member.set())) {
                     system.healthChecks()
                             .apply(member.set(), member.name())
                             .forEach(check -> health.add(new Answers.Query(member, check)));
                 }
             }
         }
-        List<Answers.Query> repetitions = Roles.repetitions(stack);
+        List<Answers.Query> repetitions = Roles.repetitions(stack, runs);
         health.removeIf(query -> repetitions.stream().anyMatch(query::isSameCommand));
+    }
+
+    LiveStack stack() {
+        return stack;
     }
 
     /** The paths at which the server mounts its PVCs. */
@@ -54,14 +62,11 @@ final class ServerChecks {
                 .toList();
     }
 
-    /** Returns the commands that may take long. */
-    List<Answers.Query> slowQueries() {
-        return Stream.concat(Roles.queries(stack).stream(), health.stream()).toList();
-    }
-
-    List<Answers.Query> diskQueries() {
-        return disks.values().stream()
-                .filter(query -> query.member().isRunning())
+    /** Returns all commands. The disks come first, because a full one can make the server hang. */
+    List<Answers.Query> queries() {
+        return Stream.of(disks.values(), Roles.queries(stack, runs), health)
+                .flatMap(Collection::stream)
+                .filter(query -> runs.test(query.member()))
                 .toList();
     }
 

@@ -5,28 +5,25 @@ import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.cluster.ParallelCalls;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.internal.ops.secrets.PublicCertificates;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.plan.BackupPaths;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes three calls for each namespace. */
+/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes four calls for each namespace. */
 @Internal
 public final class Status {
     private final List<StackStatus> stacks;
@@ -43,15 +40,17 @@ public final class Status {
     /**
      * Asks the stacks.
      *
+     * @param live their pods are read here
      * @param absent declared stacks that the cluster lacks
      * @param timeout for each command in a pod
      */
     public static Status read(
             Kube kube, List<LiveStack> live, List<LiveStack> absent, Knowledge systems, Duration timeout, Instant now) {
-        Reader reader = new Reader(kube, live, systems, timeout, now);
-        reader.fetch();
+        Reader reader = new Reader(kube, systems, timeout, now);
         return new Status(
-                Stream.concat(live.stream().map(reader::status), absent.stream().map(StackStatus::absent))
+                Stream.concat(
+                                reader.fetch(live).stream().map(reader::status),
+                                absent.stream().map(StackStatus::absent))
                         .toList(),
                 now);
     }
@@ -71,59 +70,78 @@ public final class Status {
     }
 
     private static final class Reader {
+
         private final Kube kube;
-        private final List<LiveStack> live;
+
         private final Knowledge systems;
         private final Instant now;
         private final Answers answers;
-        private final IdentityHashMap<LiveStack, ServerChecks> checks = new IdentityHashMap<>();
+
         private final Map<String, BackupRuns> backups = new ConcurrentHashMap<>();
-        private final Map<String, PublicCertificates> certificates = new ConcurrentHashMap<>();
+        private final Map<String, Expiries> certificates = new ConcurrentHashMap<>();
 
         private final Map<String, Suspensions> suspensions = new ConcurrentHashMap<>();
 
-        Reader(Kube kube, List<LiveStack> live, Knowledge systems, Duration timeout, Instant now) {
+        Reader(Kube kube, Knowledge systems, Duration timeout, Instant now) {
             this.kube = kube;
-            this.live = live;
+
             this.systems = systems;
             this.now = now;
             answers = new Answers(kube, timeout);
-            live.forEach(stack -> checks.put(stack, new ServerChecks(stack, systems.diagnostics())));
         }
 
-        void fetch() {
-            List<Answers.Query> queries = new ArrayList<>();
-            live.forEach(stack -> queries.addAll(checksOf(stack).slowQueries()));
-            live.forEach(stack -> queries.addAll(checksOf(stack).diskQueries()));
-            List<Runnable> reads = new ArrayList<>(List.of(() -> answers.fetch(queries)));
+        /** Returns the checks of each stack, once all have run. */
+        List<ServerChecks> fetch(List<LiveStack> live) {
+            List<Runnable> reads = reads(live);
+            List<ServerChecks> checks = new ArrayList<>();
+            Runnable pods = () -> checks.addAll(checks(LiveStacks.withPods(kube, live), LiveStack.Member::isRunning));
+            if (live.stream().flatMap(stack -> stack.sets().stream()).allMatch(Reader::isReady)) {
+                // The commands need not wait for the list of pods. If that differs after all, the missing ones follow.
+                reads.add(0, pods);
+                answers.fetch(queries(checks(live, member -> true)), reads);
+                answers.fetch(queries(checks));
+            } else {
+                pods.run();
+                answers.fetch(queries(checks), reads);
+            }
+            return checks;
+        }
+
+        private static boolean isReady(Workload set) {
+            return new WorkloadStatus(set.document()).ready() == set.replicas();
+        }
+
+        private List<ServerChecks> checks(List<LiveStack> stacks, Predicate<LiveStack.Member> runs) {
+            return stacks.stream()
+                    .map(stack -> new ServerChecks(stack, runs, systems.diagnostics()))
+                    .toList();
+        }
+
+        private static List<Answers.Query> queries(List<ServerChecks> checks) {
+            return checks.stream().flatMap(each -> each.queries().stream()).toList();
+        }
+
+        private List<Runnable> reads(List<LiveStack> live) {
+            List<Runnable> reads = new ArrayList<>();
             for (String namespace :
                     live.stream().map(LiveStack::namespace).distinct().toList()) {
-                List<Workload> sets = live.stream()
+
+                List<LiveStack> stacks = live.stream()
                         .filter(stack -> stack.namespace().equals(namespace))
-                        .flatMap(stack -> stack.sets().stream())
                         .toList();
                 reads.add(() -> suspensions.put(namespace, Suspensions.read(kube, namespace)));
                 reads.add(() -> backups.put(namespace, new BackupRuns(kube, namespace)));
-                reads.add(() -> certificates.put(namespace, PublicCertificates.read(kube, namespace, secrets(sets))));
+                reads.add(() ->
+                        certificates.put(namespace, new Expiries(kube, namespace, stacks, systems.credentials())));
             }
-            ParallelCalls.map(reads, read -> {
-                read.run();
-                return read;
-            });
+            return reads;
         }
 
-        private ServerChecks checksOf(LiveStack stack) {
-            return Objects.requireNonNull(checks.get(stack));
-        }
-
-        private List<String> secrets(List<Workload> sets) {
-            return PublicCertificates.presentedBy(sets, systems.credentials());
-        }
-
-        StackStatus status(LiveStack stack) {
+        StackStatus status(ServerChecks servers) {
+            LiveStack stack = servers.stack();
             Findings findings = new Findings();
             checkReadiness(stack, findings);
-            ServerChecks servers = checksOf(stack);
+
             servers.checkHealth(answers, findings);
             Roles roles = Roles.of(stack, answers);
             findings.unseen.addAll(roles.failures());
@@ -136,7 +154,8 @@ public final class Status {
             }
             Value<Instant> backup = lastSuccess(stack, BackupPaths.BACKUP, findings);
             Value<Instant> test = lastSuccess(stack, BackupPaths.TEST, findings);
-            Value<Instant> certificate = firstExpiry(stack, findings);
+            Value<Instant> certificate =
+                    Objects.requireNonNull(certificates.get(stack.namespace())).first(stack, now, findings);
             Objects.requireNonNull(suspensions.get(stack.namespace())).check(stack, findings);
             return new StackStatus(
                     stack,
@@ -173,27 +192,6 @@ public final class Status {
             return stack.sets().isEmpty()
                     ? Value.none()
                     : Objects.requireNonNull(backups.get(stack.namespace())).lastSuccess(stack, purpose, now, findings);
-        }
-
-        private Value<Instant> firstExpiry(LiveStack stack, Findings findings) {
-            PublicCertificates all = Objects.requireNonNull(certificates.get(stack.namespace()));
-            List<Instant> ends = new ArrayList<>();
-            for (String secret : secrets(stack.sets())) {
-                Optional<Instant> end = all.of(secret).flatMap(PublicCertificates.Parts::end);
-                if (end.isEmpty()) {
-                    if (all.problem().isEmpty()) {
-                        findings.problems.add("the Secret " + secret + " is missing, or has no certificate");
-                    } else {
-                        findings.unseen.add("the certificates: " + all.problem());
-                    }
-                    return Value.unknown();
-                }
-                if (end.get().isBefore(now)) {
-                    findings.problems.add("the certificate in the Secret " + secret + " has expired");
-                }
-                ends.add(end.get());
-            }
-            return ends.isEmpty() ? Value.none() : Value.of(Collections.min(ends));
         }
     }
 }

@@ -84,6 +84,10 @@ public record LiveStack(
         }
     }
 
+    LiveStack withMembers(List<Member> present) {
+        return new LiveStack(namespace, name, system, administration, sets, others, present);
+    }
+
     /** Returns the workloads that are the stack itself: its {@link #sets}, or the Deployment of an application. */
     public List<Workload> main() {
         return sets.isEmpty() ? others : sets;

@@ -8,7 +8,6 @@ import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +23,7 @@ import java.util.stream.Collectors;
 @Internal
 public final class LiveStacks {
     private static final String GENERATED = "--selector=" + Labels.MANAGED_BY + "=" + Labels.MANAGER;
+    private static final String WORKLOADS = "statefulsets,deployments";
 
     private LiveStacks() {}
 
@@ -34,8 +34,42 @@ public final class LiveStacks {
      * @throws UnusableInputException if they are unknown
      */
     public static List<LiveStack> read(Kube kube, String namespace, Map<String, Administration> systems) {
-        Read read = kube.read(namespace, "statefulsets,deployments,pods", GENERATED);
-        return in(read.orThrow("the stacks in " + describe(namespace)).documents(), systems);
+        return in(objects(kube, namespace, WORKLOADS + ",pods"), systems);
+    }
+
+    /** The same without pods, which take most of the time. Every member is missing until {@link #withPods}. */
+    public static List<LiveStack> readWithoutPods(Kube kube, String namespace, Map<String, Administration> systems) {
+        return in(objects(kube, namespace, WORKLOADS), systems);
+    }
+
+    /**
+     * Returns the stacks with their present pods, after one call for each namespace.
+     *
+     * @throws UnusableInputException if those are unknown
+     */
+    public static List<LiveStack> withPods(Kube kube, List<LiveStack> stacks) {
+        Map<String, Document> pods = new HashMap<>();
+        stacks.stream()
+                .map(LiveStack::namespace)
+                .distinct()
+                .forEach(namespace -> pods.putAll(pods(objects(kube, namespace, "pods"))));
+        return stacks.stream()
+                .map(stack -> stack.withMembers(members(stack.sets(), pods)))
+                .toList();
+    }
+
+    private static Map<String, Document> pods(List<Document> objects) {
+        Map<String, Document> pods = new HashMap<>();
+        objects.stream()
+                .filter(object -> object.kind().equals("Pod"))
+                .forEach(pod -> pods.put(pod.namespace() + "/" + pod.name(), pod));
+        return pods;
+    }
+
+    private static List<Document> objects(Kube kube, String namespace, String kinds) {
+        return kube.read(namespace, kinds, GENERATED)
+                .orThrow("the stacks in " + describe(namespace))
+                .documents();
     }
 
     /**
@@ -55,11 +89,9 @@ public final class LiveStacks {
     /** Returns the stacks of these objects or manifests, sorted by namespace and name. */
     public static List<LiveStack> in(List<Document> objects, Map<String, Administration> systems) {
         Map<String, List<Workload>> byStack = new LinkedHashMap<>();
-        Map<String, Document> pods = new HashMap<>();
+        Map<String, Document> pods = pods(objects);
         for (Document object : objects) {
-            if (object.kind().equals("Pod")) {
-                pods.put(object.namespace() + "/" + object.name(), object);
-            } else if (object.isGenerated() && object.kind().matches("StatefulSet|Deployment")) {
+            if (object.isGenerated() && object.kind().matches("StatefulSet|Deployment")) {
                 Groups.add(byStack, id(new Workload(object)), new Workload(object));
             }
         }
@@ -97,14 +129,6 @@ public final class LiveStacks {
         List<Workload> ofSystem =
                 known == null ? List.of() : all.stream().filter(known::isMember).toList();
         List<Workload> sets = ofSystem.isEmpty() ? all : ofSystem;
-        List<LiveStack.Member> members = new ArrayList<>();
-        for (Workload set : sets) {
-            List<String> names = set.pods();
-            Collections.reverse(names);
-            for (String pod : names) {
-                members.add(new LiveStack.Member(set, pod, pods.get(set.namespace() + "/" + pod)));
-            }
-        }
         String unknown = sets.isEmpty() ? "deployment" : "custom";
         return new LiveStack(
                 first.namespace(),
@@ -113,7 +137,19 @@ public final class LiveStacks {
                 ofSystem.isEmpty() ? null : known,
                 sets,
                 workloads.stream().filter(each -> !sets.contains(each)).toList(),
-                members);
+                members(sets, pods));
+    }
+
+    private static List<LiveStack.Member> members(List<Workload> sets, Map<String, Document> pods) {
+        List<LiveStack.Member> members = new ArrayList<>();
+        for (Workload set : sets) {
+            List<String> names = set.pods();
+            Collections.reverse(names);
+            for (String pod : names) {
+                members.add(new LiveStack.Member(set, pod, pods.get(set.namespace() + "/" + pod)));
+            }
+        }
+        return members;
     }
 
     /** After a takeover, the instance is the Helm release, and the stack has the name of the chart's objects. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Who leads a stack, and how far each other member is behind. A member that does not answer has no role. */
 @Internal
@@ -35,9 +36,9 @@ public final class Roles {
 
     /** The same with answers that may be there already. */
     public static Roles of(LiveStack stack, Answers answers) {
-        answers.fetch(queries(stack));
+        answers.fetch(queries(stack, LiveStack.Member::isRunning));
         Roles roles = new Roles();
-        List<Question> questions = questions(stack);
+        List<Question> questions = questions(stack, LiveStack.Member::isRunning);
         if (isClusterWide(questions)) {
             for (Question question : questions.subList(0, Math.min(WITNESSES, questions.size()))) {
                 if (roles.read(question, answers)) {
@@ -55,8 +56,8 @@ public final class Roles {
     }
 
     /** Returns the commands that {@link #of} starts with. */
-    public static List<Answers.Query> queries(LiveStack stack) {
-        List<Question> questions = questions(stack);
+    public static List<Answers.Query> queries(LiveStack stack, Predicate<LiveStack.Member> runs) {
+        List<Question> questions = questions(stack, runs);
         return questions.stream()
                 .limit(isClusterWide(questions) ? 1 : questions.size())
                 .map(Question::query)
@@ -64,8 +65,8 @@ public final class Roles {
     }
 
     /** Returns the commands that would only repeat, in other members, what one member says about the whole cluster. */
-    public static List<Answers.Query> repetitions(LiveStack stack) {
-        List<Question> questions = questions(stack);
+    public static List<Answers.Query> repetitions(LiveStack stack, Predicate<LiveStack.Member> runs) {
+        List<Question> questions = questions(stack, runs);
         return isClusterWide(questions)
                 ? questions.stream().skip(1).map(Question::query).toList()
                 : List.of();
@@ -76,11 +77,11 @@ public final class Roles {
     }
 
     /** Ready members come first, and of those the last, because the first pod has the most health checks. */
-    private static List<Question> questions(LiveStack stack) {
+    private static List<Question> questions(LiveStack stack, Predicate<LiveStack.Member> runs) {
         Administration system = stack.administration();
         List<Question> questions = new ArrayList<>();
         for (LiveStack.Member member : stack.members()) {
-            RoleCheck check = system == null || !member.isRunning()
+            RoleCheck check = system == null || !runs.test(member)
                     ? null
                     : system.roles(member.set(), member.name(), stack.sets());
             if (check != null) {

@@ -22,6 +22,22 @@ public record Subprocess(int exitCode, byte[] out, String err) {
     /** The exit code after Ctrl-C. */
     private static final int INTERRUPTED = 130;
 
+    /** The program did not exit in time. */
+    public static final class TimedOut extends TimeoutException {
+        private static final long serialVersionUID = 1;
+
+        private final String out;
+
+        private TimedOut(String out) {
+            this.out = out;
+        }
+
+        /** Returns what it had printed on standard output. */
+        public String out() {
+            return out;
+        }
+    }
+
     /**
      * Runs a command, and waits until it exits.
      *
@@ -30,13 +46,13 @@ public record Subprocess(int exitCode, byte[] out, String err) {
      * @throws IOException if it cannot be run
      */
     public static Subprocess run(List<String> command, int seconds, String input)
-            throws IOException, InterruptedException, TimeoutException {
+            throws IOException, InterruptedException, TimedOut {
         return run(command, Collections.emptyMap(), seconds, input);
     }
 
     /** Runs a command with more environment variables. */
     public static Subprocess run(List<String> command, Map<String, String> variables, int seconds, String input)
-            throws IOException, InterruptedException, TimeoutException {
+            throws IOException, InterruptedException, TimedOut {
         ProcessBuilder builder = new ProcessBuilder(WindowsArguments.forThisJvm(command));
         builder.environment().putAll(variables);
         Process process = builder.start();
@@ -45,13 +61,15 @@ public record Subprocess(int exitCode, byte[] out, String err) {
             Drain out = new Drain(process.getInputStream());
             write(input, process);
             if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-                throw new TimeoutException();
+                throw new TimedOut(out.read.toString(StandardCharsets.UTF_8));
             }
             String err = new String(problem.bytes(), StandardCharsets.UTF_8);
             return new Subprocess(process.exitValue(), out.bytes(), err.strip());
         } finally {
-            // It may be a script that runs the real one.
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            // It may be a script that runs the real one. Listing descendants reads all processes of the machine.
+            if (process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+            }
             process.destroyForcibly();
         }
     }

@@ -19,7 +19,7 @@ class DailyCommandsTest {
             #!/bin/bash
             case " $* " in
               *" exec "*) while [ "$1" != -- ]; do shift; done; shift; exec "$@" ;;
-              *" statefulsets,deployments,pods "*) [[ " $* " != *" --namespace=shop "* ]] || cat live.yaml ;;
+              *" statefulsets,deployments"* | *" pods "*) [[ " $* " != *" --namespace=shop "* ]] || cat live.yaml ;;
               *" current-context "*) echo test ;;
             esac
             """;

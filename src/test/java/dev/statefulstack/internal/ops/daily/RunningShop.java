@@ -14,11 +14,13 @@ import dev.statefulstack.plan.Backup;
 import dev.statefulstack.stack.Environment;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A kubectl for manifests whose pods are all ready. The answers have the formats of the real servers. */
@@ -91,6 +93,11 @@ final class RunningShop implements Kube {
                 .replaceAll("(kind: CronJob\n)(metadata:\n  name: \\S+-restore-test\n)", "$1" + succeeded(2) + "$2");
     }
 
+    /** The StatefulSets report that all their pods are ready. */
+    RunningShop settled() {
+        return edit(all -> all.replace("kind: StatefulSet\n", "kind: StatefulSet\nstatus: {readyReplicas: 3}\n"));
+    }
+
     private static String succeeded(int hoursAgo) {
         return "status: {lastSuccessfulTime: \"" + NOW.minus(Duration.ofHours(hoursAgo)) + "\"}\n";
     }
@@ -128,6 +135,30 @@ final class RunningShop implements Kube {
     public Result run(Duration timeout, String input, List<String> arguments) {
         String call = String.join(" ", arguments);
         calls.add(call);
+        return call.contains(" -- sh -c (exec ") ? batch(arguments) : single(arguments);
+    }
+
+    /** Prints what the shell would, which {@code AnswersTest} runs. An error of kubectl ends the call. */
+    private Result batch(List<String> arguments) {
+        int shell = arguments.indexOf("--") + 1;
+        StringBuilder out = new StringBuilder();
+        for (String part : arguments.get(shell + 2).split("\\$\\?; ", -1)) {
+            List<String> words = new ArrayList<>(arguments.subList(0, shell));
+            Pattern.compile("\\{(\\d+)}")
+                    .matcher(part)
+                    .results()
+                    .forEach(word -> words.add(arguments.get(shell + 3 + Integer.parseInt(word.group(1)))));
+            Result result = single(words);
+            if (result.isUnfinished() || result.isForbidden()) {
+                return result.withOut(out.toString());
+            }
+            out.append(result.out() + result.err() + "\nstatefulstack-exit-code " + result.exitCode() + "\n");
+        }
+        return new Result(0, out.toString(), "");
+    }
+
+    private Result single(List<String> arguments) {
+        String call = String.join(" ", arguments);
         return results.entrySet().stream()
                 .filter(each -> call.matches("(?s).*" + each.getKey() + ".*"))
                 .map(Map.Entry::getValue)

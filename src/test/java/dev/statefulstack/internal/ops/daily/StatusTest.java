@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
 import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.Question;
+import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +61,7 @@ class StatusTest {
 
     @Test
     void jsonTellsNoValueFromAnUnknownOne() {
-        shop.failing("exec db-0 .*-- df", Kube.Result.unfinished("kubectl timed out after 30 seconds"));
+        shop.failing("exec db-0 .*-- df", new Kube.Result(1, "", "df: I/O error"));
 
         assertThat(shop.status(shop.stacks(), NOW).json().replaceAll("\\s+", " "))
                 .startsWith("{ \"healthy\": false, \"stacks\": [ { \"name\": \"cache\", \"namespace\": \"shop\",")
@@ -68,7 +70,7 @@ class StatusTest {
                                 + " \"lagUnit\": \"bytes\", \"diskPercent\": \"unknown\", \"lastBackup\": \"2",
                         "\"role\": \"primary\", \"lag\": null, \"diskPercent\": 41,",
                         "\"lastBackup\": null",
-                        "\"unknown\": [ \"db-0 does not answer: kubectl timed out after 30 seconds\" ]");
+                        "\"unknown\": [ \"db-0 does not answer: df: I/O error\" ]");
     }
 
     private static Arguments row(String what, UnaryOperator<RunningShop> change, String... printed) {
@@ -87,6 +89,7 @@ class StatusTest {
                         "a silent primary",
                         shop -> shop.failing("exec db-1 .*python3", Kube.Result.unfinished("timed out")),
                         "db postgresql 3/3 unknown",
+                        "db-1 ready unknown unknown 41%",
                         "db: unknown: db-1 does not answer: timed out"),
                 row(
                         "an error after log lines",
@@ -154,6 +157,31 @@ class StatusTest {
         assertThat(status.isWell()).isFalse();
     }
 
+    /** A StatefulSet's status can be older than the list of pods. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("troubles")
+    void askingBeforeThePodsAreKnownShowsTheSame(String what, UnaryOperator<RunningShop> change, String[] printed) {
+        troubleFailsTheExitCode(what, each -> change.apply(each.settled()), printed);
+    }
+
+    @Test
+    void eachPodIsAskedOnce() {
+        assertThat(shop.settled().status(shop.stacks(), NOW).isWell()).isTrue();
+        assertThat(shop.calls)
+                .filteredOn(call -> call.contains(" exec "))
+                .extracting(call -> call.split(" ", -1)[2])
+                .hasSize(12)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void unreadablePodsAreNotMissing() {
+        List<LiveStack> stacks = shop.settled().stacks();
+        assertThatThrownBy(() -> shop.failing(" pods ", FORBIDDEN).status(stacks, NOW))
+                .isInstanceOf(UnusableInputException.class)
+                .hasMessageStartingWith("kubectl cannot read the stacks in the namespace shop");
+    }
+
     @Test
     void backupsAndCertificatesAge() {
         assertThat(shop.status(shop.stacks(), NOW.plus(Duration.ofDays(400))).text(false, ""))
@@ -204,11 +232,11 @@ class StatusTest {
     @Test
     void callsForObjectsDoNotGrowWithTheStacksAndNoCommandRunsTwice() {
         shop.status(List.of(shop.stack("db")), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(4);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(5);
 
         shop.calls.clear();
         shop.status(shop.stacks(), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(4);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(5);
         assertThat(shop.calls)
                 .doesNotHaveDuplicates()
                 .allMatch(call -> call.matches("(?s)--namespace=shop (get|exec) .*"));

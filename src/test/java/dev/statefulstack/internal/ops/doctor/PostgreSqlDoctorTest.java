@@ -56,14 +56,17 @@ class PostgreSqlDoctorTest {
     }
 
     @Test
-void aMemberThatWaitsForItsEtcdSaysSo() {
-String waits = "2026-01-01 05:13:56,472 INFO: waiting on etcd\n";
-SavedState state = of(ready(0), ready(1), waiting(2));
-assertThat(state.log("db-2", waits).diagnosis()).contains("cause: pod db-2: Patroni cannot use the etcd", "Patroni 4.1.1");
-assertThat(state.log("db-2", waits + "INFO: Lock owner: db-0; I am db-2\n").diagnosis()).doesNotContain("etcd");
-}
+    void aMemberThatWaitsForItsEtcdSaysSo() {
+        String waits = "2026-01-01 05:13:56,472 INFO: waiting on etcd\n";
+        SavedState state = of(ready(0), ready(1), waiting(2));
+        assertThat(state.log("db-2", waits).diagnosis())
+                .contains("cause: pod db-2: Patroni cannot use the etcd", "Patroni 4.1.1");
+        assertThat(state.log("db-2", waits + "INFO: Lock owner: db-0; I am db-2\n")
+                        .diagnosis())
+                .doesNotContain("etcd");
+    }
 
-@Test
+    @Test
     void reinitNeedsTheLogMessageAndAnotherCopy() {
         assertThat(of(ready(0), ready(1), waiting(2)).log("db-2", WAL_REMOVED).diagnosis())
                 .contains("As db-0 has the data", "patronictl reinit \"$PATRONI_SCOPE\" db-2 --force");

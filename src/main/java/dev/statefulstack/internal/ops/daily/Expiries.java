@@ -1,0 +1,57 @@
+package dev.statefulstack.internal.ops.daily;
+
+import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.secrets.PublicCertificates;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** When the certificates of a namespace's stacks expire. */
+final class Expiries {
+    private final Map<String, List<String>> secrets = new HashMap<>();
+    private final Map<String, Instant> ends = new HashMap<>();
+    private final String problem;
+
+    Expiries(Kube kube, String namespace, List<LiveStack> stacks, List<SystemComparison> systems) {
+        List<String> all = new ArrayList<>();
+        for (LiveStack stack : stacks) {
+            List<String> presented = PublicCertificates.presentedBy(stack.sets(), systems);
+            secrets.put(LiveStacks.id(stack.main().get(0)), presented);
+            all.addAll(presented);
+        }
+        PublicCertificates read = PublicCertificates.read(kube, namespace, all);
+        problem = read.problem();
+        for (String secret : all) {
+            read.of(secret).flatMap(PublicCertificates.Parts::end).ifPresent(end -> ends.put(secret, end));
+        }
+    }
+
+    /** Reports a missing or expired certificate too. */
+    Value<Instant> first(LiveStack stack, Instant now, Findings findings) {
+        List<Instant> found = new ArrayList<>();
+        for (String secret :
+                Objects.requireNonNull(secrets.get(LiveStacks.id(stack.main().get(0))))) {
+            Instant end = ends.get(secret);
+            if (end == null) {
+                if (problem.isEmpty()) {
+                    findings.problems.add("the Secret " + secret + " is missing, or has no certificate");
+                } else {
+                    findings.unseen.add("the certificates: " + problem);
+                }
+                return Value.unknown();
+            }
+            if (end.isBefore(now)) {
+                findings.problems.add("the certificate in the Secret " + secret + " has expired");
+            }
+            found.add(end);
+        }
+        return found.isEmpty() ? Value.none() : Value.of(Collections.min(found));
+    }
+}
