@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -99,16 +98,13 @@ final class StackInput {
         if (name != null && !hasName()) {
             input.name(name);
         }
-
+        Map<String, Administration> systems = Systems.administrations();
         String chosen = namespace == null ? "" : namespace;
         if (!input.isGiven()) {
-            // Loading the systems takes as long as asking kubectl for its context.
-            var loaded = CompletableFuture.supplyAsync(Systems::administrations);
             Cluster cluster = input.clusterWithoutManifests(err);
-            List<LiveStack> live = lookup.read(cluster.kube(), chosen, loaded.join());
+            List<LiveStack> live = lookup.read(cluster.kube(), chosen, systems);
             return new Found(cluster, select(live, isByName, LiveStacks.describe(chosen)), List.of());
         }
-        Map<String, Administration> systems = Systems.administrations();
         List<LiveStack> declared = LiveStacks.in(input.manifests(err).documents(), systems).stream()
                 .filter(stack -> chosen.isEmpty()
                         || stack.namespace().isEmpty()

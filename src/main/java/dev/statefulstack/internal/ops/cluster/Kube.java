@@ -29,7 +29,7 @@ public interface Kube {
             return new Result(NO_EXIT, "", why);
         }
 
-        public Result withOut(String text) {
+        public Result withStdout(String text) {
             return new Result(exitCode, text, err);
         }
 

@@ -62,7 +62,7 @@ record KubectlProcess(String context) implements Kube, Foreground {
     @Override
     public Result run(Duration timeout, String input, List<String> arguments) {
         Result result = runKeepingOutput(timeout, input, arguments);
-        return result.isUnfinished() ? result.withOut("") : result;
+        return result.isUnfinished() ? result.withStdout("") : result;
     }
 
     @Override
@@ -77,7 +77,7 @@ record KubectlProcess(String context) implements Kube, Foreground {
                     LOG.matcher(run.err()).replaceAll("").strip());
         } catch (Subprocess.TimedOut e) {
             return Result.unfinished("kubectl timed out after " + Counts.of(seconds, "second"))
-                    .withOut(e.out());
+                    .withStdout(e.out());
         } catch (IOException e) {
             return Result.unfinished("kubectl cannot be run: " + e.getMessage());
         } catch (InterruptedException e) {

@@ -36,7 +36,7 @@ final class BackupRuns {
         Optional<Workload> found = runs.stream()
                 .filter(run -> run.document().kind().equals("CronJob")
                         && BackupJobs.purpose(run).equals(purpose)
-                        && LiveStacks.id(run).equals(LiveStacks.id(stack.main().get(0))))
+                        && LiveStacks.id(run).equals(stack.id()))
                 .findFirst();
         if (found.isEmpty()) {
             return Value.none();

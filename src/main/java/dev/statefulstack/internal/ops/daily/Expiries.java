@@ -3,7 +3,6 @@ package dev.statefulstack.internal.ops.daily;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.secrets.PublicCertificates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ final class Expiries {
         List<String> all = new ArrayList<>();
         for (LiveStack stack : stacks) {
             List<String> presented = PublicCertificates.presentedBy(stack.sets(), systems);
-            secrets.put(LiveStacks.id(stack.main().get(0)), presented);
+            secrets.put(stack.id(), presented);
             all.addAll(presented);
         }
         PublicCertificates read = PublicCertificates.read(kube, namespace, all);
@@ -36,8 +35,7 @@ final class Expiries {
     /** Reports a missing or expired certificate too. */
     Value<Instant> first(LiveStack stack, Instant now, Findings findings) {
         List<Instant> found = new ArrayList<>();
-        for (String secret :
-                Objects.requireNonNull(secrets.get(LiveStacks.id(stack.main().get(0))))) {
+        for (String secret : Objects.requireNonNull(secrets.get(stack.id()))) {
             Instant end = ends.get(secret);
             if (end == null) {
                 if (problem.isEmpty()) {

@@ -42,7 +42,7 @@ public final class Status {
      *
      * @param live their pods are read here
      * @param absent declared stacks that the cluster lacks
-     * @param timeout for each command in a pod
+     * @param timeout for the commands in one pod
      */
     public static Status read(
             Kube kube, List<LiveStack> live, List<LiveStack> absent, Knowledge systems, Duration timeout, Instant now) {
@@ -70,21 +70,16 @@ public final class Status {
     }
 
     private static final class Reader {
-
         private final Kube kube;
-
         private final Knowledge systems;
         private final Instant now;
         private final Answers answers;
-
         private final Map<String, BackupRuns> backups = new ConcurrentHashMap<>();
         private final Map<String, Expiries> certificates = new ConcurrentHashMap<>();
-
         private final Map<String, Suspensions> suspensions = new ConcurrentHashMap<>();
 
         Reader(Kube kube, Knowledge systems, Duration timeout, Instant now) {
             this.kube = kube;
-
             this.systems = systems;
             this.now = now;
             answers = new Answers(kube, timeout);
@@ -125,7 +120,6 @@ public final class Status {
             List<Runnable> reads = new ArrayList<>();
             for (String namespace :
                     live.stream().map(LiveStack::namespace).distinct().toList()) {
-
                 List<LiveStack> stacks = live.stream()
                         .filter(stack -> stack.namespace().equals(namespace))
                         .toList();
@@ -141,7 +135,6 @@ public final class Status {
             LiveStack stack = servers.stack();
             Findings findings = new Findings();
             checkReadiness(stack, findings);
-
             servers.checkHealth(answers, findings);
             Roles roles = Roles.of(stack, answers);
             findings.unseen.addAll(roles.failures());

@@ -92,7 +92,7 @@ public final class Answers {
         ParallelCalls.run(slow, quick);
     }
 
-    /** A second slow command of a container has its own. */
+    /** A second slow command of a container gets a call of its own. */
     private List<List<Query>> calls(List<Query> queries) {
         Set<List<String>> known = new HashSet<>(results.keySet());
         Map<List<String>, List<Query>> calls = new LinkedHashMap<>();

@@ -39,7 +39,7 @@ record Batch(List<List<String>> programs) {
                     exitCode, out, exitCode == 0 ? "" : "\ncommand terminated with exit code " + exitCode));
         }
         while (results.size() < programs.size()) {
-            results.add(whole.isSuccess() ? Kube.Result.unfinished("its output was cut off") : whole.withOut(""));
+            results.add(whole.isSuccess() ? Kube.Result.unfinished("its output was cut off") : whole.withStdout(""));
         }
         return results;
     }

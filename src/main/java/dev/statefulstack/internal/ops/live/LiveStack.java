@@ -93,6 +93,11 @@ public record LiveStack(
         return sets.isEmpty() ? others : sets;
     }
 
+    /** Returns what {@link LiveStacks#id} returns for each of its workloads. */
+    public String id() {
+        return LiveStacks.id(main().get(0));
+    }
+
     /** Whether it is scaled to zero. */
     public boolean isStopped() {
         return main().stream().allMatch(workload -> workload.replicas() == 0);

@@ -81,7 +81,7 @@ public final class LiveStacks {
         Map<String, Administration> system = new HashMap<>();
         Optional.ofNullable(stack.administration()).ifPresent(known -> system.put(stack.system(), known));
         return read(kube, stack.namespace(), system).stream()
-                .filter(each -> id(each.main().get(0)).equals(id(stack.main().get(0))))
+                .filter(each -> each.id().equals(stack.id()))
                 .findFirst()
                 .orElseThrow(() -> new UnusableInputException("the stack " + stack + " no longer exists"));
     }

@@ -150,7 +150,7 @@ final class RunningShop implements Kube {
                     .forEach(word -> words.add(arguments.get(shell + 3 + Integer.parseInt(word.group(1)))));
             Result result = single(words);
             if (result.isUnfinished() || result.isForbidden()) {
-                return result.withOut(out.toString());
+                return result.withStdout(out.toString());
             }
             out.append(result.out() + result.err() + "\nstatefulstack-exit-code " + result.exitCode() + "\n");
         }

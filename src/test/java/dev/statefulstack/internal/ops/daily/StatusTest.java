@@ -92,6 +92,12 @@ class StatusTest {
                         "db-1 ready unknown unknown 41%",
                         "db: unknown: db-1 does not answer: timed out"),
                 row(
+                        "a volume that hangs, before the pod's other checks",
+                        shop -> shop.failing(
+                                "exec db-0 .*-- df", Kube.Result.unfinished("kubectl timed out after 30 seconds")),
+                        "db-0 ready unknown unknown unknown",
+                        "db: unknown: db-0 does not answer: kubectl timed out after 30 seconds"),
+                row(
                         "an error after log lines",
                         shop -> shop.failing(
                                 "exec db-2 .*-- df",
