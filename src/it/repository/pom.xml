@@ -9,7 +9,9 @@
   <packaging>pom</packaging>
 
   <modules>
+    <!-- These two run in parallel, so one prints while the other runs providers. -->
     <module>good</module>
+    <module>secrets</module>
     <module>empty</module>
     <module>stale</module>
     <module>extra</module>
@@ -19,7 +21,6 @@
     <module>layout</module>
     <module>keep</module>
     <module>twice</module>
-    <module>secrets</module>
     <module>older-library</module>
     <module>older</module>
   </modules>

@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -43,9 +42,11 @@ final class Documents {
     /** Since Maven 4, System.out is Maven's log, which prefixes each line with a level. */
     private static void print(byte[] documents, String mavenVersion) throws IOException {
         if (mavenVersion.startsWith("3.")) {
-            PrintStream out = System.out;
-            out.write(documents, 0, documents.length);
-            out.flush();
+            // With mvn -T, another module's goal may have redirected System.out. UserCode holds this lock meanwhile.
+            synchronized (Runtime.getRuntime()) {
+                System.out.write(documents, 0, documents.length);
+                System.out.flush();
+            }
         } else {
             // Not closed: the whole JVM shares the descriptor.
             new FileOutputStream(FileDescriptor.out).write(documents);

@@ -62,7 +62,7 @@ final class Library implements AutoCloseable {
         return new Library(loader(both), pluginVersion);
     }
 
-    private static URLClassLoader loader(List<File> classPath) throws MojoExecutionException {
+    static URLClassLoader loader(List<File> classPath) throws MojoExecutionException {
         URL[] urls = new URL[classPath.size()];
         for (int i = 0; i < urls.length; i++) {
             try {
@@ -71,7 +71,7 @@ final class Library implements AutoCloseable {
                 throw new MojoExecutionException("an entry of the class path is not a file: " + classPath.get(i), e);
             }
         }
-        return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
+        return new IsolatedLoader(urls);
     }
 
     /** Returns the value for {@code --class-path}, without missing entries, which jshell rejects. */

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
  * JVM with code 0.
  *
  * <p>Both guards affect the whole JVM, so only one caller runs at a time. The lock is a JVM-wide object, because a static
- * lock would exist once per class loader.
+ * lock would exist once per class loader. The Maven goals take it too, to print to the real standard output.
  */
 @Internal
 public final class UserCode {
