@@ -53,6 +53,7 @@ cause() {
   awk '/^\[INFO\] Results:/ { n = 0 }
     /^\[[A-Z]+\]/ { open = 0 }
     /^\[ERROR\] +[^ ]/ && !/^\[ERROR\] (See |-> |To see |Re-run |For more |\[Help )/ { errors[++n] = $0; open = 1; next }
+    /^assert / { errors[++n] = $0; next } # of a verify.groovy, which the invoker plugin logs as information
     open && NF && length(errors[n]) < 900 { $1 = $1; errors[n] = errors[n] " " $0 }
     { last[NR % 10] = $0 }
     END { for (i = 1; i <= n && i <= 12; i++) print errors[i]; for (i = NR - 9; !n && i <= NR; i++) if (i > 0) print last[i % 10] }' "$1" | cut -c1-900

@@ -59,6 +59,28 @@ class CiPartsTest {
     }
 
     @Test
+    void theLogEndsWithTheFailedAssertionOfAMavenProject() throws Exception {
+        Processes.Result result = ci("""
+                tests() {
+                  cat <<END
+                [INFO]   Assertion failed:
+
+                assert log.contains('created')
+                       |   |
+                [ERROR] *  repository/pom.xml
+                END
+                  false
+                }
+                run tests
+                """);
+        assertThat(result.out()).endsWith("""
+                FAILED: tests
+                assert log.contains('created')
+                [ERROR] *  repository/pom.xml
+                """);
+    }
+
+    @Test
     void nothingWaitsForWhatRunsMeanwhile() throws Exception {
         Processes.Result result = ci("""
                 slow() { sleep 1000; }
