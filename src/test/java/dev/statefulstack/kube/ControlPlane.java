@@ -28,6 +28,12 @@ import tools.jackson.databind.ObjectMapper;
  * <p>There is one for all tests of a JVM. It ends with the JVM, however that ends.
  */
 public final class ControlPlane {
+    /**
+     * Fixed node ports must be among the 128 from here, as 31099 to 31102 of the golden files are. The API server assigns the others
+     * at random. Source: kubernetes/kubernetes pkg/registry/core/service/portallocator/allocator.go, calculateRangeOffset.
+     */
+    static final int FIRST_NODE_PORT = 31000;
+
     /** What a command of {@link #run} wrote, and its exit code. */
     public record Result(int exitCode, String out, String err) {
         /** What it wrote; it has to have succeeded without a word on its standard error, where kubectl warns. */
@@ -131,6 +137,7 @@ public final class ControlPlane {
                 "--service-account-signing-key-file=accounts.key",
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-cluster-ip-range=10.96.0.0/12,fd00:96::/112",
+                "--service-node-port-range=" + FIRST_NODE_PORT + "-" + (FIRST_NODE_PORT + 4095),
                 "--enable-priority-and-fairness=false",
                 "--endpoint-reconciler-type=none");
         Await.until(

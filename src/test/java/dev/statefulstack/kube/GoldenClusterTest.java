@@ -121,7 +121,7 @@ class GoldenClusterTest {
 
     /** With names, host names, claims, endpoints, evictions and finished Jobs. */
     @Test
-    void theyBecomeWhatTheManifestsPromise() {
+    void theyBecomeWhatTheManifestsPromise() throws Exception {
         assertAsPromised();
     }
 
@@ -152,7 +152,11 @@ class GoldenClusterTest {
     }
 
     /** Waits until all objects are what the manifests promise, and returns them by namespace. */
-    private Map<String, List<Field>> assertAsPromised() {
+    private Map<String, List<Field>> assertAsPromised() throws Exception {
+        // A rejected object would never appear.
+        for (Future<ControlPlane.Result> result : applied.values()) {
+            result.get().success();
+        }
         if (settled.isEmpty()) {
             // Otherwise each test would wait as long again.
             assertThat(waited)
@@ -161,9 +165,6 @@ class GoldenClusterTest {
             waited = true;
             // To list everything is work for the machine that is to make it.
             settled = Await.success("all pods are as promised", Duration.ofMinutes(30), Duration.ofSeconds(15), () -> {
-                for (Future<ControlPlane.Result> result : applied.values()) {
-                    result.get();
-                }
                 Map<String, List<Field>> objects =
                         withoutScheduledRuns(KINDS).stream().collect(Collectors.groupingBy(Manifests::namespace));
                 stacks.forEach((name, stack) -> assertThat(real(objects.get(stack.namespace())))

@@ -10,12 +10,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code plan} says to do is done in a real control plane, and all ends well. */
 class ProcedureClusterTest {
     private static final Path CATALOGUE = Path.of("src/test/resources/change");
+    private static final Pattern NODE_PORT = Pattern.compile("(?<=[nN]odePort: )[0-9]+");
 
     private static final Pattern NAMESPACE = Pattern.compile("(?m)\\bnamespace: ([a-z-]+)(?=}|$)");
 
@@ -35,6 +40,7 @@ class ProcedureClusterTest {
     private static final Pattern ASKED_FOR = Pattern.compile("(?m)^kubectl -n (\\S+) get secret ([\\w. -]+)$");
 
     private final ControlPlane cluster = ControlPlane.get();
+    private final AtomicInteger nextNodePort = new AtomicInteger(ControlPlane.FIRST_NODE_PORT);
 
     @Test
     void theDisksOfACassandraGrow(@TempDir Path folder) throws Exception {
@@ -124,11 +130,12 @@ class ProcedureClusterTest {
                     given.append(object("Secret", "name: " + secret + ", namespace: " + prefix + namespace));
                 }
             }
-            // A port of all nodes belongs to one Service; golden files have 31099 to 31102.
-            for (int port : new int[] {30500, 32000}) {
-                old = old.replace(Integer.toString(port), Integer.toString(port + number));
-                now = now.replace(Integer.toString(port), Integer.toString(port + number));
-            }
+            // A node port belongs to one Service in all namespaces.
+            Map<String, String> ports = new HashMap<>();
+            Function<MatchResult, String> unused = port ->
+                    ports.computeIfAbsent(port.group(), key -> Integer.toString(nextNodePort.getAndIncrement()));
+            old = NODE_PORT.matcher(old).replaceAll(unused);
+            now = NODE_PORT.matcher(now).replaceAll(unused);
             Path before = Files.writeString(own.resolve("old.yaml"), old);
             Path after = Files.writeString(own.resolve("new.yaml"), now);
             Procedure procedure = Procedure.of(before, after);
