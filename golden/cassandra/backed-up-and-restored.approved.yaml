@@ -1764,7 +1764,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cassandra-first-backup-f304ac77
+  name: cassandra-first-backup-dfd6f5e0
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -1881,6 +1881,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: RESTORE_FROM
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi

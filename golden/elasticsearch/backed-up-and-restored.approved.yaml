@@ -1682,7 +1682,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-reconcile-436ada7d
+  name: search-reconcile-6cb08b82
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -1715,6 +1715,8 @@ spec:
         env:
         - name: DESIRED_STATE_CHECKSUM
           value: c13b9be5be9a14a38ef2d6547dd50c01363c9c8ed97bb880d5862ae25c0fa326
+        - name: RESTORE_FROM
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 128Mi
@@ -1851,7 +1853,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-restore-97f21e32
+  name: search-restore-94b6464f
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -1930,7 +1932,7 @@ spec:
         - finish
         env:
         - name: RESTORE_FROM
-          value: production/old 2026-12-26T07:44:13Z
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi
@@ -2037,7 +2039,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-first-backup-8d6d4cc2
+  name: search-first-backup-0827dd47
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2122,6 +2124,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: RESTORE_FROM
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi

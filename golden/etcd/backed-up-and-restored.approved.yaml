@@ -1043,7 +1043,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: etcd-restore-18cfff9c
+  name: etcd-restore-7551c56d
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
@@ -1121,7 +1121,7 @@ spec:
         - finish
         env:
         - name: RESTORE_FROM
-          value: production/old 2026-12-26T07:44:13Z
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi
@@ -1209,7 +1209,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: etcd-first-backup-bbbdb5ae
+  name: etcd-first-backup-af8d1b27
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
@@ -1293,6 +1293,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: RESTORE_FROM
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi

@@ -928,7 +928,7 @@ data:
     import(Node, Saved) ->
         Users = names(<<"users">>, current(Node)),
         Own = [<<"cluster_name">>, <<"internal_cluster_id">>, atom_to_binary(?RESTORED)],
-        New = without(<<"users">>, fun(User) -> lists:member(name(User), Users) end, Saved),
+        New = Saved#{<<"users">> => [disabled_if_login(User) || User <- maps:get(<<"users">>, Saved, []), not lists:member(name(User), Users)]},
         call(Node, rabbit_definitions, import_parsed,
              [without(<<"global_parameters">>, fun(Parameter) -> lists:member(maps:get(<<"name">>, Parameter), Own) end, New)]),
         Imported = current(Node),
@@ -936,6 +936,13 @@ data:
              [] -> io:format("~ts: ~b~n", [Kind, length(names(Kind, Saved))]);
              Missing -> fail("~b ~ts are missing after the import, such as ~tp", [length(Missing), Kind, hd(Missing)])
          end || Kind <- [<<"vhosts">>, <<"users">>, <<"permissions">>, <<"policies">>, <<"exchanges">>, <<"queues">>, <<"bindings">>]].
+
+    %% Removes the source's password from a login. The reconcile Job waits for the import, and then enables the declared logins.
+    disabled_if_login(User = #{<<"tags">> := Tags}) ->
+        case lists:member(<<"statefulstack">>, Tags) of
+            true -> User#{<<"password_hash">> => <<>>};
+            false -> User
+        end.
 
     without(Kind, Unwanted, Definitions) ->
         Definitions#{Kind => [Each || Each <- maps:get(Kind, Definitions, []), not Unwanted(Each)]}.
@@ -1336,7 +1343,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-restore-437bd80a
+  name: rabbitmq-restore-9d080b54
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1441,7 +1448,7 @@ spec:
         - finish
         env:
         - name: RESTORE_FROM
-          value: production/old 2026-12-26T07:44:13Z
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi
@@ -1545,7 +1552,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-first-backup-ec680cc2
+  name: rabbitmq-first-backup-457dc249
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1656,6 +1663,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: RESTORE_FROM
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi

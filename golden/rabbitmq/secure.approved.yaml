@@ -417,7 +417,7 @@ data:
 
     attempt(Nodes, Logins, Deadline, Said) ->
         logins() =:= Logins orelse fail(["the declared logins have changed; the next attempt reads them again"]),
-        try reconcile(running(Nodes), Logins) of
+        try reconcile(restored(running(Nodes)), Logins) of
             [] -> say("the logins are up to date", []);
             Conflicts -> fail(Conflicts)
         catch
@@ -435,6 +435,13 @@ data:
             true -> Node;
             _ -> running(Others)
         end.
+
+    %% Waits for the restore, which imports the source's users and permissions. definitions.escript sets the parameter.
+    restored(Node) ->
+        os:getenv("RESTORE_FROM") =/= false
+            andalso lists:member(call(Node, rabbit_runtime_parameters, value_global, [statefulstack_restored]), [not_found, <<"begun">>])
+            andalso throw({unavailable, "the definitions are not restored yet"}),
+        Node.
 
     %% Returns the conflicts, which only a person can resolve.
     reconcile(Node, Logins) ->
@@ -962,7 +969,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-9fa8e0c4
+  name: rabbitmq-reconcile-f31f9707
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1027,7 +1034,7 @@ spec:
         - name: ERL_AFLAGS
           value: -proto_dist inet_tls -ssl_dist_optfile /etc/statefulstack/desired-state/inter-node-tls.config
         - name: DESIRED_STATE_CHECKSUM
-          value: fe70d5de3d4be38dde3089af92920069028a62979d4241d08e9ced1ce51fcd46
+          value: d3fee88c93f5a0f19abd73346ab1d177c9134e4e03b1ae4d905876247ff29d5a
         resources:
           limits:
             memory: 256Mi

@@ -1683,7 +1683,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cache-first-backup-cd769a5f
+  name: cache-first-backup-bbc20b6c
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -1772,6 +1772,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: RESTORE_FROM
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi

@@ -1402,7 +1402,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: zookeeper-first-backup-7e456e24
+  name: zookeeper-first-backup-c77288a3
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
@@ -1486,6 +1486,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: RESTORE_FROM
+          value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
           limits:
             memory: 512Mi

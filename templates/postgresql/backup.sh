@@ -197,6 +197,16 @@ recover() {
   grep -E 'recovery stopping|last completed transaction' "$staging/server.log" >&2 || true
 }
 
+# Removes the source's passwords before any client can connect. The primary and the reconcile Job set those of this stack.
+disable_logins() {
+  PGOPTIONS='-c default_transaction_read_only=off -c role=none -c search_path=pg_catalog -c statement_timeout=0' \
+    psql -Xq -h "$tmp" -p 5432 -v ON_ERROR_STOP=1 postgres >"$tmp/log" 2>&1 <<'END' || fail "cannot disable the source's logins: $(cat "$tmp/log")"
+SELECT format('ALTER ROLE %I PASSWORD NULL', rolname) FROM pg_roles WHERE rolname IN ('postgres', 'standby') \gexec
+SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname) FROM pg_roles
+  WHERE rolcanlogin AND shobj_description(oid, 'pg_authid') = '@{mark}' \gexec
+END
+}
+
 unpack() {
   local gap
   if [ -z "$wanted_time" ]; then
@@ -209,6 +219,7 @@ unpack() {
   else
     recover source "$2" --type=time --target="$(echo "$wanted_time" | sed 's/T/ /; s/Z/+00/')" --target-action=promote
   fi
+  disable_logins
   kill -INT "$server"
   wait "$server"
   cp "$staging/auto.conf" "$2/postgresql.auto.conf"

@@ -125,7 +125,7 @@ read(Node, File) ->
 import(Node, Saved) ->
     Users = names(<<"users">>, current(Node)),
     Own = [<<"cluster_name">>, <<"internal_cluster_id">>, atom_to_binary(?RESTORED)],
-    New = without(<<"users">>, fun(User) -> lists:member(name(User), Users) end, Saved),
+    New = Saved#{<<"users">> => [disabled_if_login(User) || User <- maps:get(<<"users">>, Saved, []), not lists:member(name(User), Users)]},
     call(Node, rabbit_definitions, import_parsed,
          [without(<<"global_parameters">>, fun(Parameter) -> lists:member(maps:get(<<"name">>, Parameter), Own) end, New)]),
     Imported = current(Node),
@@ -133,6 +133,13 @@ import(Node, Saved) ->
          [] -> io:format("~ts: ~b~n", [Kind, length(names(Kind, Saved))]);
          Missing -> fail("~b ~ts are missing after the import, such as ~tp", [length(Missing), Kind, hd(Missing)])
      end || Kind <- [<<"vhosts">>, <<"users">>, <<"permissions">>, <<"policies">>, <<"exchanges">>, <<"queues">>, <<"bindings">>]].
+
+%% Removes the source's password from a login. The reconcile Job waits for the import, and then enables the declared logins.
+disabled_if_login(User = #{<<"tags">> := Tags}) ->
+    case lists:member(<<"statefulstack">>, Tags) of
+        true -> User#{<<"password_hash">> => <<>>};
+        false -> User
+    end.
 
 without(Kind, Unwanted, Definitions) ->
     Definitions#{Kind => [Each || Each <- maps:get(Kind, Definitions, []), not Unwanted(Each)]}.

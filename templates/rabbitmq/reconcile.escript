@@ -26,7 +26,7 @@ logins() ->
 
 attempt(Nodes, Logins, Deadline, Said) ->
     logins() =:= Logins orelse fail(["the declared logins have changed; the next attempt reads them again"]),
-    try reconcile(running(Nodes), Logins) of
+    try reconcile(restored(running(Nodes)), Logins) of
         [] -> say("the logins are up to date", []);
         Conflicts -> fail(Conflicts)
     catch
@@ -44,6 +44,13 @@ running([Node | Others]) ->
         true -> Node;
         _ -> running(Others)
     end.
+
+%% Waits for the restore, which imports the source's users and permissions. definitions.escript sets the parameter.
+restored(Node) ->
+    os:getenv("RESTORE_FROM") =/= false
+        andalso lists:member(call(Node, rabbit_runtime_parameters, value_global, [statefulstack_restored]), [not_found, <<"begun">>])
+        andalso throw({unavailable, "the definitions are not restored yet"}),
+    Node.
 
 %% Returns the conflicts, which only a person can resolve.
 reconcile(Node, Logins) ->

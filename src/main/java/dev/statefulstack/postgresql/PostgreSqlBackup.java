@@ -48,6 +48,8 @@ final class PostgreSqlBackup {
                                 PostgreSqlConfig.RUN,
                                 "most-waiting",
                                 Long.toString(volume / 4),
+                                "mark",
+                                PostgreSqlLogins.MARK,
                                 "scheme",
                                 PostgreSqlSecurityMode.of(settings.security()).apiScheme(),
                                 "members-ca",

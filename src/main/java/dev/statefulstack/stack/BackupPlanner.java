@@ -5,6 +5,7 @@ import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.BackupSettings;
 import dev.statefulstack.plan.Container;
+import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Lifecycle;
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 /** Adds to a system's plan what its {@link BackupMethod} needs: the CronJobs, the restore, and the agents. */
 final class BackupPlanner {
     private static final Resources OF_JOB = new Resources("100m", null, "512Mi");
+
+    /** The Jobs that must run after each restore, even if the stack has completed them on its former volumes. */
+    private static final List<String> AFTER_RESTORE =
+            List.of(BackupPaths.RESTORE, DesiredState.JOB, BackupPaths.FIRST_BACKUP);
 
     private final BackupMethod method;
     private final Settings settings;
@@ -63,15 +68,34 @@ final class BackupPlanner {
         }
         List<Task> tasks = new ArrayList<>(plan.parts().tasks());
         if (restore != null && needs(BackupMethod.Need.RESTORE_JOB)) {
-            // A Job is named by its template, so another choice runs it again.
-            Env choice = Env.of("RESTORE_FROM", restore.namespace() + "/" + restore.name() + " " + restore.time());
-            tasks.add(task(BackupPaths.RESTORE, List.of("finish"), choice, files.volumes(null, restore), OF_JOB, null));
+            tasks.add(task(
+                    BackupPaths.RESTORE, List.of("finish"), List.of(), files.volumes(null, restore), OF_JOB, null));
         }
         if (backup != null) {
             tasks.addAll(tasks(backup));
         }
+        if (restore != null) {
+            Env choice = choice(restore);
+            tasks.replaceAll(task -> AFTER_RESTORE.contains(task.purpose()) ? with(task, choice) : task);
+        }
         Plan with = plan.withGroups(groups).withConfig(files.scripts()).withTasks(tasks);
         return hasAgent ? with.withMemberPort(BackupPaths.AGENT_PORT, method.members()) : with;
+    }
+
+    /** Identifies a restore by its source and its volumes. A Job is named by its template, so another value runs it again. */
+    private Env choice(RestoreSettings restore) {
+        return Env.of(
+                "RESTORE_FROM",
+                restore.namespace() + "/" + restore.name()
+                        + " time=" + Objects.requireNonNullElse(restore.time(), "end")
+                        + (restore.history() == null ? "" : " history=" + restore.history())
+                        + " first-ordinal=" + method.members().get(0).identity().firstOrdinal());
+    }
+
+    private static Task with(Task task, Env variable) {
+        List<Env> env = new ArrayList<>(task.container().env());
+        env.add(variable);
+        return new Task(task.purpose(), task.container().withEnv(env), task.storage(), task.reaches(), task.schedule());
     }
 
     private Group member(Group group) {
@@ -107,7 +131,7 @@ final class BackupPlanner {
                         null,
                         larger(member.container().resources().memory()))
                 : OF_JOB;
-        Env ca = BackupFiles.KUBERNETES_CA;
+        List<Env> ca = List.of(BackupFiles.KUBERNETES_CA);
         return List.of(
                 task(BackupPaths.FIRST_BACKUP, List.of("backup", "first"), ca, withDump, OF_JOB, null),
                 task(BackupPaths.BACKUP, List.of("backup"), ca, withDump, OF_JOB, backup.schedule(settings.minute())),
@@ -130,14 +154,14 @@ final class BackupPlanner {
     private Task task(
             String purpose,
             List<String> arguments,
-            Env variable,
+            List<Env> variables,
             Storage volumes,
             Resources resources,
             @Nullable String schedule) {
         AdminClient client = method.client();
         Container tools = client.container();
         List<Env> env = new ArrayList<>(tools.env());
-        env.add(variable);
+        env.addAll(variables);
         List<Port> reaches = new ArrayList<>(client.reaches());
         if (hasAgent && !purpose.equals(BackupPaths.RESTORE)) {
             reaches.add(BackupPaths.AGENT_PORT);
