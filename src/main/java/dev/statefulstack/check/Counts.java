@@ -23,4 +23,9 @@ public final class Counts {
         return String.join(", ", items.stream().limit(most).toList())
                 + (items.size() > most ? " and " + (items.size() - most) + " more" : "");
     }
+
+    /** Returns a size in a unit that is small enough to show progress. */
+    public static String bytes(long bytes) {
+        return bytes < (10L << 20) ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB";
+    }
 }

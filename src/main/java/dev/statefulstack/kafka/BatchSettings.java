@@ -25,6 +25,10 @@ record BatchSettings(Console console, BrokerTools tools) {
     private static final Pattern FORMER = Pattern.compile(
             "(?m)^((topics|brokers) ([\\w.-]+) (?:min\\.insync\\.replicas|\\w+\\.replication\\.throttled\\.\\w+|replica\\.alter\\.log\\.dirs\\.io[\\w.]+))=([\\d:,*]*)$");
 
+    static boolean areOwed(Console console) {
+        return !console.recall(NOTE).isEmpty();
+    }
+
     /** Returns the topics of an unfinished batch. */
     Set<String> topics() {
         return console.recall(NOTE).lines().filter(line -> !line.contains(" ")).collect(Collectors.toSet());
@@ -78,6 +82,31 @@ record BatchSettings(Console console, BrokerTools tools) {
                 tools.override(key, replicas.toString());
             }
         });
+    }
+
+    /** Cancels the moves of an unfinished batch, and restores its settings. Partitions that have arrived stay where they are. */
+    void cancel() {
+        Set<String> topics = topics();
+        if (topics.isEmpty()) {
+            return;
+        }
+        console.await(() -> {
+            List<Partition.Move> moving = tools.topics().moving(topics);
+            // If only new replicas are in sync, they have the only complete copy, so that move must finish.
+            List<Partition.Move> reversible = moving.stream()
+                    .filter(move -> !move.partition()
+                            .adding()
+                            .containsAll(move.partition().inSync()))
+                    .toList();
+            if (!reversible.isEmpty()) {
+                tools.reassign(reversible, "--cancel", "--preserve-throttles");
+            }
+            return moving.isEmpty()
+                    ? ""
+                    : (reversible.isEmpty() ? "finishing" : "canceling") + " the reassignment of "
+                            + Counts.of(moving.size(), "partition");
+        });
+        restore(tools.topics());
     }
 
     /** Removes the throttle, and restores the former values. */

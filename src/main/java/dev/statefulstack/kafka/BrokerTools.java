@@ -1,13 +1,17 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.plan.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -25,16 +29,47 @@ record BrokerTools(Console console, Server broker, String pod) {
             Pattern.compile("(?m)^\\S+ configs for \\S+ (\\S+).*|^ +([\\w.]+)=(\\S*) sensitive=false");
     private static final Pattern MIN_IN_SYNC = Pattern.compile("(?:^|,)min\\.insync\\.replicas=(\\d{1,9})");
 
+    /** The tool runs out of its heap if it prints 50,000 partitions. */
+    private static final int LISTED_PARTITIONS = 10_000;
+
+    /** Linux limits one argument to 128 KiB. */
+    private static final int LISTED_CHARACTERS = 100_000;
+
     /**
      * All topics, also the internal ones.
      *
      * @param settings by topic: those that differ from Kafka's defaults, also if the brokers set them
      */
     record Topics(List<Partition> partitions, Map<String, String> settings) {
+        /** Returns the reassignments of these topics that are in progress. */
+        List<Partition.Move> moving(Set<String> topics) {
+            return partitions.stream()
+                    .filter(partition -> partition.isMoving() && topics.contains(partition.topic()))
+                    .map(Partition::currentMove)
+                    .toList();
+        }
+
         int minInSync(String topic) {
             Matcher found = MIN_IN_SYNC.matcher(settings.getOrDefault(topic, ""));
             return found.find() ? Integer.parseInt(found.group(1)) : 1;
         }
+    }
+
+    /** Returns the tools of the first broker that answers. */
+    static BrokerTools ofAny(Console console, List<Server> brokers) {
+        RuntimeException failure = console.failure("no broker runs", "start the stack first");
+        for (Server broker : brokers) {
+            for (String pod : broker.set().pods().stream().sorted().toList()) {
+                BrokerTools tools = new BrokerTools(console, broker, pod);
+                try {
+                    tools.racks();
+                    return tools;
+                } catch (UnusableInputException unanswered) {
+                    failure = unanswered;
+                }
+            }
+        }
+        throw failure;
     }
 
     String run(String... command) {
@@ -112,11 +147,31 @@ record BrokerTools(Console console, Server broker, String pod) {
         return racks;
     }
 
-    /** Returns the bytes of each replica, by the partition's name and the broker's id. */
-    Map<String, Map<Integer, Long>> sizes() {
+    /** Returns the bytes of each replica in the topics of these moves, by the partition's name and the broker's id. */
+    Map<String, Map<Integer, Long>> sizes(List<Partition.Move> moves, Topics state) {
+        Map<String, Long> counts =
+                state.partitions().stream().collect(Collectors.groupingBy(Partition::topic, Collectors.counting()));
+        Map<String, Map<Integer, Long>> sizes = new HashMap<>();
+        Iterator<String> topics =
+                moves.stream().map(move -> move.partition().topic()).distinct().iterator();
+        while (topics.hasNext()) {
+            StringJoiner list = new StringJoiner(",");
+            long partitions = 0;
+            while (topics.hasNext() && partitions < LISTED_PARTITIONS && list.length() < LISTED_CHARACTERS) {
+                String topic = topics.next();
+                list.add(topic);
+                partitions += counts.getOrDefault(topic, 0L);
+            }
+            sizes.putAll(sizes(list.toString()));
+        }
+        return sizes;
+    }
+
+    private Map<String, Map<Integer, Long>> sizes(String topics) {
+        String logs = run("\"$@\" --topic-list=\"$(cat)\"", List.of(topics), List.of("kafka-log-dirs", "--describe"));
         Map<String, Map<Integer, Long>> sizes = new HashMap<>();
         int id = -1;
-        for (Matcher found = LOG.matcher(run("kafka-log-dirs", "--describe")); found.find(); ) {
+        for (Matcher found = LOG.matcher(logs); found.find(); ) {
             if (found.group(1) != null) {
                 id = Integer.parseInt(found.group(1));
             } else {

@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
@@ -89,13 +90,23 @@ final class KafkaAdministration implements Administration {
 
     @Override
     public Action rebalance(List<Workload> sets, List<String> leaving, Map<String, Integer> factors) {
-        return Reassignment.action(
-                sets.stream()
-                        .map(KafkaAdministration::server)
-                        .filter(Server::isBroker)
-                        .toList(),
-                leaving,
-                factors);
+        return Reassignment.action(brokers(sets), leaving, factors);
+    }
+
+    @Override
+    public void abandon(List<Workload> sets, Console console) {
+        if (BatchSettings.areOwed(console) || Cordons.areOwed(console)) {
+            BrokerTools tools = BrokerTools.ofAny(console, brokers(sets));
+            new BatchSettings(console, tools).cancel();
+            new Cordons(console, tools).lift();
+        }
+    }
+
+    private static List<Server> brokers(List<Workload> sets) {
+        return sets.stream()
+                .map(KafkaAdministration::server)
+                .filter(Server::isBroker)
+                .toList();
     }
 
     @Override

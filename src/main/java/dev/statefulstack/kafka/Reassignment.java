@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Rebuild;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  * topics that are created meanwhile.
  */
 final class Reassignment {
-    /** A broker keeps a replica until its copy is complete, so a batch also limits the additional disk space. */
+    /** What one broker receives in a batch. The source keeps a replica until its copy is complete, so this limits the additional disk space. */
     private static final long BATCH_BYTES = 10L << 30;
 
     /** The tool lists all throttled replicas of a topic in one setting. */
@@ -28,18 +29,22 @@ final class Reassignment {
     private final Console console;
     private final BrokerTools tools;
     private final BatchSettings settings;
+    private final Cordons cordons;
     private final Set<Integer> brokers;
+    private final List<Integer> leaving;
     private final Map<String, Integer> factors;
 
     private Map<Integer, String> racks = new TreeMap<>();
     private BrokerTools.Topics state;
 
-    private Reassignment(BrokerTools tools, Set<Integer> brokers, Map<String, Integer> factors) {
+    private Reassignment(BrokerTools tools, Set<Integer> brokers, List<Integer> leaving, Map<String, Integer> factors) {
+        this.leaving = leaving;
         this.tools = tools;
         this.brokers = brokers;
         this.factors = factors;
         console = tools.console();
         settings = new BatchSettings(console, tools);
+        cordons = new Cordons(console, tools);
         state = tools.topics();
     }
 
@@ -50,10 +55,15 @@ final class Reassignment {
      */
     static Action action(List<Server> sets, List<String> leaving, Map<String, Integer> factors) {
         TreeMap<Integer, Rebuild.Pod> staying = new TreeMap<>();
+        List<Integer> drained = new ArrayList<>();
         for (Server server : sets) {
-            server.set().pods().stream()
-                    .filter(pod -> !leaving.contains(pod))
-                    .forEach(pod -> staying.put(server.idOfPod(pod), new Rebuild.Pod(server.set(), pod)));
+            for (String pod : server.set().pods()) {
+                if (leaving.contains(pod)) {
+                    drained.add(server.idOfPod(pod));
+                } else {
+                    staying.put(server.idOfPod(pod), new Rebuild.Pod(server.set(), pod));
+                }
+            }
         }
         Rebuild.Pod first = staying.firstEntry().getValue();
         List<String> command = new ArrayList<>(List.of("rebalance", first.set().name()));
@@ -65,8 +75,9 @@ final class Reassignment {
                 first.set(),
                 new Operation.Routine(
                         command,
-                        console ->
-                                new Reassignment(KafkaRebuild.tools(console, first), staying.keySet(), factors).run()));
+                        console -> new Reassignment(
+                                        KafkaRebuild.tools(console, first), staying.keySet(), drained, factors)
+                                .run()));
     }
 
     private void run() {
@@ -81,7 +92,7 @@ final class Reassignment {
         Set<String> unfinished = settings.topics();
         if (!unfinished.isEmpty()) {
             console.say("finishing the batch of an earlier run");
-            execute(moving(unfinished), 0);
+            execute(state.moving(unfinished), 0);
         }
         Map<Integer, String> staying = new TreeMap<>(racks);
         staying.keySet().retainAll(brokers);
@@ -104,6 +115,9 @@ final class Reassignment {
                         "the reassignment has had no effect",
                         "check whether somebody cancels or reverts it, such as Cruise Control");
             }
+            if (previous.isEmpty()) {
+                cordons.set(leaving.stream().filter(racks::containsKey).toList());
+            }
             previous = moves;
             runBatch(moves);
         }
@@ -113,6 +127,7 @@ final class Reassignment {
             console.say("electing the preferred leaders");
             tools.run("kafka-leader-election", "--election-type", "preferred", "--all-topic-partitions");
         }
+        cordons.lift();
         console.say("all partitions are in place");
     }
 
@@ -161,18 +176,31 @@ final class Reassignment {
     }
 
     private void runBatch(List<Partition.Move> moves) {
-        Map<String, Map<Integer, Long>> sizes = tools.sizes();
-        int count = 1;
-        while (count < Math.min(moves.size(), BATCH_PARTITIONS)
-                && remaining(moves.subList(0, count + 1), sizes) <= BATCH_BYTES) {
-            count++;
-        }
+        Map<String, Map<Integer, Long>> sizes = tools.sizes(moves, state);
+        List<Partition.Move> batch = batch(moves, sizes);
         console.say("to copy: "
                 + Counts.of(
                         moves.stream().mapToInt(move -> move.copies().size()).sum(), "replica") + ", "
-                + text(remaining(moves, sizes)));
-        settings.save(moves.subList(0, count), state);
-        execute(moves.subList(0, count), remaining(moves.subList(count, moves.size()), sizes));
+                + Counts.bytes(remaining(moves, sizes)));
+        settings.save(batch, state);
+        execute(batch, remaining(moves, sizes) - remaining(batch, sizes));
+    }
+
+    /** Returns the moves that run together. A broker that receives nothing else takes a partition of any size. */
+    static List<Partition.Move> batch(List<Partition.Move> moves, Map<String, Map<Integer, Long>> sizes) {
+        List<Partition.Move> batch = new ArrayList<>();
+        Map<Integer, Long> received = new HashMap<>();
+        for (Partition.Move move : moves) {
+            boolean fits = move.copies().stream().allMatch(broker -> {
+                long bytes = received.getOrDefault(broker, 0L);
+                return bytes == 0 || bytes + remaining(move, broker, sizes) <= BATCH_BYTES;
+            });
+            if (fits && batch.size() < BATCH_PARTITIONS) {
+                batch.add(move);
+                move.copies().forEach(broker -> received.merge(broker, remaining(move, broker, sizes), Long::sum));
+            }
+        }
+        return batch;
     }
 
     /** @param later the bytes of the batches after this one */
@@ -186,7 +214,7 @@ final class Reassignment {
             tools.reassign(batch, "--execute", "--additional", "--throttle=" + (isThrottled ? console.throttle() : -1));
             console.say("reassigning " + Counts.of(batch.size(), "partition")
                     + (isThrottled
-                            ? " at " + text(console.throttle()) + "/s per broker"
+                            ? " at " + Counts.bytes(console.throttle()) + "/s per broker"
                             : " without a throttle, because a broker is down"));
             await(batch.stream().map(move -> move.partition().topic()).collect(Collectors.toSet()), later);
         }
@@ -199,36 +227,24 @@ final class Reassignment {
         long[] least = {Long.MAX_VALUE};
         console.await(() -> {
             state = tools.topics();
-            List<Partition.Move> moving = moving(topics);
+            List<Partition.Move> moving = state.moving(topics);
             if (moving.isEmpty()) {
                 return "";
             }
             settings.allowWrites(moving, state);
-            least[0] = Math.min(least[0], later + remaining(moving, tools.sizes()));
-            return text(least[0]) + " remaining; " + Counts.of(moving.size(), "partition") + " in progress";
+            least[0] = Math.min(least[0], later + remaining(moving, tools.sizes(moving, state)));
+            return Counts.bytes(least[0]) + " remaining; " + Counts.of(moving.size(), "partition") + " in progress";
         });
     }
 
-    private List<Partition.Move> moving(Set<String> topics) {
-        return state.partitions().stream()
-                .filter(partition -> partition.isMoving() && topics.contains(partition.topic()))
-                .map(Partition::currentMove)
-                .toList();
-    }
-
     private static long remaining(List<Partition.Move> moves, Map<String, Map<Integer, Long>> sizes) {
-        long bytes = 0;
-        for (Partition.Move move : moves) {
-            Map<Integer, Long> replicas = sizes.getOrDefault(move.partition().name(), Collections.emptyMap());
-            for (int broker : move.copies()) {
-                bytes += Math.max(
-                        0, replicas.getOrDefault(move.partition().leader(), 0L) - replicas.getOrDefault(broker, 0L));
-            }
-        }
-        return bytes;
+        return moves.stream()
+                .flatMapToLong(move -> move.copies().stream().mapToLong(broker -> remaining(move, broker, sizes)))
+                .sum();
     }
 
-    private static String text(long bytes) {
-        return bytes < (10L << 20) ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB";
+    private static long remaining(Partition.Move move, int broker, Map<String, Map<Integer, Long>> sizes) {
+        Map<Integer, Long> replicas = sizes.getOrDefault(move.partition().name(), Collections.emptyMap());
+        return Math.max(0, replicas.getOrDefault(move.partition().leader(), 0L) - replicas.getOrDefault(broker, 0L));
     }
 }

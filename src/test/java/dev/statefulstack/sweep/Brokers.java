@@ -134,6 +134,10 @@ final class Brokers {
                 continue;
             }
             String name = topic + "-" + Store.text(move, "/partition");
+            if (words.contains("--cancel")) {
+                targets.remove(name);
+                continue;
+            }
             List<Integer> next =
                     move.path("replicas").valueStream().map(JsonNode::asInt).toList();
             boolean copies = !replicas.get(name).containsAll(next);

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.model.health;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,14 @@ public interface Administration {
     default @Nullable Action rebalance(List<Workload> sets, List<String> leaving, Map<String, Integer> factors) {
         return null;
     }
+
+    /**
+     * Undoes the temporary settings of an interrupted routine, according to the console's notes. It is safe to run twice, and asks no
+     * server if nothing is owed.
+     *
+     * @param sets all live StatefulSets with members of the stack
+     */
+    default void abandon(List<Workload> sets, Console console) {}
 
     /** Whether the image has {@code df}. */
     default boolean measuresDisks() {
