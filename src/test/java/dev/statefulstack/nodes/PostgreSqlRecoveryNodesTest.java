@@ -16,6 +16,8 @@ class PostgreSqlRecoveryNodesTest {
     private static final String TABLE =
             "SELECT relowner::regrole, (SELECT array_agg(a::text ORDER BY a::text) FROM unnest(relacl) a),"
                     + " relhasindex, (SELECT sum(total) FROM invoices) FROM pg_class WHERE relname = 'invoices'";
+    private static final String PUBLICATIONS =
+            "SELECT string_agg(p::text, ' ' ORDER BY p::text) FROM pg_publication_tables p";
 
     private static void script(Scenario scenario, String name, String time) {
         String image = RealNodes.get().images("postgresql").get(0);
@@ -49,13 +51,22 @@ class PostgreSqlRecoveryNodesTest {
             String table = sql.apply("CREATE TABLE invoices (id serial PRIMARY KEY, total int);"
                     + " INSERT INTO invoices (total) SELECT generate_series(1, 1000); GRANT INSERT ON invoices TO mailer;"
                     + " CREATE TABLE notes AS SELECT 'earlier' AS note; " + TABLE);
+            scenario.type("""
+    statefulstack shell shop -n production -- psql orders -c 'CREATE PUBLICATION billing FOR TABLE invoices, notes;
+      CREATE PUBLICATION "Large ones" FOR TABLE invoices (id) WHERE (id > 10)'
+    """);
+            String publications = sql.apply(PUBLICATIONS);
             String time = scenario.type("sleep 2; date -u +%FT%TZ; sleep 2").strip();
             client.as("orders", "orders", "DROP TABLE invoices; INSERT INTO notes VALUES ('later')");
 
             script(scenario, "copy.jsh", time);
             type(scenario, "apply --yes copy.jsh");
-            type(scenario, "pg_restore");
-            type(scenario, "rm invoices.dump");
+            scenario.file("publications.sql", Pages.fenced(PAGE, "sql title=\"publications.sql\""));
+            type(scenario, "pg_dump");
+            type(scenario, "rm invoices.sql");
+            assertThat(sql.apply(PUBLICATIONS))
+                    .isEqualTo(publications)
+                    .contains("Large ones", "{id}", "id > 10", "notes");
             assertThat(sql.apply(TABLE)).isEqualTo(table).contains("orders:owner", "mailer=a", "500500");
             assertThat(sql.apply("INSERT INTO invoices (total) VALUES (1) RETURNING id > 1000"))
                     .isEqualTo("t");
