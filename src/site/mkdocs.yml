@@ -57,38 +57,39 @@ validation:
 
 nav:
   - Overview: README.md
-  - Tutorial:
+  - Start:
       - Concepts: concepts.md
       - Install: install.md
       - Run a shop on your laptop: tutorial.md
       - Quickstart: quickstart.md
       - Why statefulstack: why.md
-  - How-to:
+  - Deploy:
       - Prepare for production: production-checklist.md
-      - Review changes with plan: plan.md
-      - Apply changes with apply: apply.md
-      - Set up CI: ci.md
-      - Deliver with Argo CD or Flux: gitops.md
-      - Lint existing manifests: lint.md
-      - Kustomize and placeholders: kustomize.md
       - Configure environments: environment.md
       - Connect applications: applications.md
       - Secure a stack: security.md
       - Secure a running cluster: secure-running-cluster.md
       - Create Secrets: create-secrets.md
+      - Apply changes with apply: apply.md
+      - Set up CI: ci.md
+      - Deliver with Argo CD or Flux: gitops.md
+      - Migrate: migration.md
+      - Build with Gradle: gradle.md
+      - Build with Kotlin: kotlin.md
+  - Operate:
+      - Daily operations: daily-operations.md
+      - Review changes with plan: plan.md
+      - Lint existing manifests: lint.md
+      - Kustomize and placeholders: kustomize.md
+      - Troubleshoot with doctor: doctor.md
+      - Monitor: monitoring.md
       - Rotate credentials: credentials.md
       - Back up and restore: backups.md
       - Rebuild a lost cluster: rebuild.md
-      - Monitor: monitoring.md
-      - Daily operations: daily-operations.md
-      - Day-2 operations: day-2-operations.md
+      - Scale and recover: day-2-operations.md
       - Move data: moving-data.md
-      - Troubleshoot with doctor: doctor.md
-      - Migrate: migration.md
       - Upgrade statefulstack: upgrade.md
       - Uninstall a stack: uninstall.md
-      - Build with Gradle: gradle.md
-      - Build with Kotlin: kotlin.md
   - Systems:
       - Kafka: kafka.md
       - PostgreSQL: postgresql.md
@@ -102,7 +103,7 @@ nav:
       - etcd: etcd.md
       - Custom systems: custom-systems.md
       - gRPC services: grpc.md
-  - Reference:
+  - Look up:
       - API, Maven goals and commands: reference.md
       - Rules: rules.md
       - Server settings: settings.md
@@ -111,7 +112,7 @@ nav:
       - Versions and compatibility: versions.md
       - Testing: testing.md
       - Performance: performance.md
-  - For contributors:
+  - Contribute:
       - Contributing: contributing.md
       - Run the tests: run-tests.md
       - Add a system: add-a-system.md

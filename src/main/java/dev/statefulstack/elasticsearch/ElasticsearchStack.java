@@ -290,7 +290,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     /**
      * Reads a secure setting for all nodes from a Secret key, overriding an earlier one. Elasticsearch reads secure settings, such
      * as passwords and snapshot repository credentials, only from its keystore, which is created when a pod starts. After you
-     * rotate the Secret, restart the pods with {@code kubectl rollout restart}.
+     * rotate the Secret, restart the pods with {@code statefulstack restart}.
      *
      * @param setting such as {@code s3.client.default.secret_key}; the server does not start with an unknown one
      * @param secret an existing Secret

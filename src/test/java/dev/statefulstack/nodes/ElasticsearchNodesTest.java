@@ -196,8 +196,8 @@ class ElasticsearchNodesTest {
                     .contains("no handler found for uri [/_slm/policy/nightly]");
             scenario.stage(
                     "a restart",
-                    () -> scenario.type(Pages.block("elasticsearch", "rollout restart")
-                            + "kubectl -n production rollout status statefulset"));
+                    () -> scenario.type(Pages.block("elasticsearch", "statefulstack restart")
+                                    .strip() + " --yes"));
             scenario.secrets("--renew", search.yaml(), "search-tls");
             scenario.awaitCertificate("search-0", 9200);
         }

@@ -272,7 +272,7 @@ class PostgreSqlNodesTest {
                         () -> assertThat(members.in("shop-0", "patronictl show-config"))
                                 .contains("failsafe_mode: true"));
             });
-            assertThat(scenario.type(Pages.block(SYSTEM, "patronictl list"))).contains("Leader");
+            assertThat(members.in("shop-0", "patronictl list")).contains("Leader");
             scenario.type(Pages.block(SYSTEM, "pg_dump"));
             startEmpty(scenario, "delete configmap");
             scenario.eventually(

@@ -139,7 +139,7 @@ class RabbitMqNodesTest {
     }
 
     private static void loseDisk(Scenario scenario) {
-        scenario.stage("the disk of rabbitmq-0 is lost", () -> scenario.type(Pages.block("rabbitmq", "delete pvc")));
+        scenario.loseDisk("rabbitmq-0");
         assertThat(scenario.type(Pages.block("rabbitmq", "cluster_status")).lines())
                 .filteredOn(line -> line.startsWith("rabbit@"))
                 .hasSize(9);

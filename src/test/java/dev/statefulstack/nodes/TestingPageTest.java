@@ -65,7 +65,7 @@ class TestingPageTest {
     void everyTestThatIsNamedExists() throws Exception {
         List<String> names = new ArrayList<>();
         Matcher named = Pattern.compile("`(\\w+Test(?:#\\w+)?)`")
-                .matcher(Files.readString(PAGE) + Files.readString(PAGE.resolveSibling("run-tests.md")));
+                .matcher(Files.readString(PAGE.resolveSibling("run-tests.md")));
         while (named.find()) {
             names.add(named.group(1));
         }

@@ -92,8 +92,8 @@ class ValkeyNodesTest {
             keepWriting(scenario, client);
             scenario.stage(
                     "a restart",
-                    () -> scenario.type(Pages.block("valkey", "rollout restart")
-                            + "kubectl -n production rollout status statefulset"));
+                    () -> scenario.type(
+                            Pages.block("valkey", "statefulstack restart").strip() + " --yes"));
             scenario.loseDisk("cache-sentinel-0");
             assertThat(client.insist("read", SENTINELS, "early")).isEqualTo("kept");
         }

@@ -14,6 +14,7 @@ import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Releases;
+import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.script.ScriptRunner;
 import dev.statefulstack.stack.AnyStack;
@@ -40,6 +41,8 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
@@ -70,6 +73,7 @@ final class MadeParts {
                 case "doctor" -> block("text", printed("doctor", about));
                 case "new" -> newFile(about);
                 case "diagram" -> block("mermaid", stack(about).diagram());
+                case "variables" -> block("yaml", variables(about));
                 case "findings" -> block("text", findings(about));
                 case "migration" -> MigrationSteps.of(about);
                 case "file" -> block("yaml", Files.readString(Path.of(about)));
@@ -148,7 +152,9 @@ final class MadeParts {
     private static String alerts() {
         Map<List<String>, List<String>> systems = new LinkedHashMap<>();
         for (StackBase<?> stack : MonitoringGoldenTest.systems()) {
-            AnyStack watched = stack.monitoring(Prometheus.operator());
+            StackBase<?> complete =
+                    stack instanceof PostgreSqlStack db ? db.login("orders").pooler() : stack;
+            AnyStack watched = complete.monitoring(Prometheus.operator());
             List<Field> alerts = MonitoringGoldenTest.alerts(Environment.only(watched)
                     .backup(Backup.toS3("s3://backups/eu1", "s3-keys"))
                     .stacks()
@@ -412,6 +418,16 @@ final class MadeParts {
         PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
         Main.run(stream, stream, arguments);
         return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Returns lines of a stack's YAML. The argument is a pattern for the end of variable names, a space, and the stack. */
+    private static String variables(String argument) throws IOException, Problem {
+        String[] parts = argument.split(" ", 2);
+        return Pattern.compile("(?m)(?:^ *- name: \\w*(?:" + parts[0] + ")\n.*\n)+")
+                .matcher(stack(parts[1]).yaml())
+                .results()
+                .map(lines -> lines.group().stripTrailing().stripIndent())
+                .collect(Collectors.joining("\n...\n"));
     }
 
     private static AnyStack stack(String expression) throws IOException, Problem {

@@ -54,7 +54,7 @@ public record Page(Path file, String text) {
         return pages;
     }
 
-    private static Page of(Path file) {
+    static Page of(Path file) {
         try {
             return new Page(file, Files.readString(file));
         } catch (IOException e) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -113,8 +114,12 @@ class PagesTest {
         return Pattern.compile(pattern.toString()).matcher(file).find();
     }
 
+    static Stream<Page> pagesAndChangelog() {
+        return Stream.concat(Page.all().stream(), Stream.of(Page.of(Path.of("CHANGELOG.md"))));
+    }
+
     @ParameterizedTest
-    @MethodSource("pages")
+    @MethodSource("pagesAndChangelog")
     void linksLeadToAPageAndAHeading(Page page) throws IOException {
         Matcher links = LINK.matcher(page.prose());
         while (links.find()) {
@@ -185,6 +190,20 @@ class PagesTest {
         assertThat(Page.all())
                 .filteredOn(page -> !page.file().endsWith("rules.md"))
                 .anyMatch(page -> page.prose().contains(term));
+    }
+
+    @Test
+    void onlyPagesForContributorsNameTestClasses() {
+        Set<String> forContributors = Set.of("contributing.md", "run-tests.md", "add-a-system.md");
+        assertThat(Page.all())
+                .filteredOn(page ->
+                        !forContributors.contains(page.file().getFileName().toString()))
+                .allSatisfy(page -> assertThat(Pattern.compile("`\\w+(Test|Benchmark)[`#]")
+                                .matcher(page.prose())
+                                .results()
+                                .map(MatchResult::group))
+                        .as("name these in run-tests.md instead")
+                        .isEmpty());
     }
 
     @Test

@@ -91,7 +91,7 @@ class EverySystemTest {
         says(lacks, "src/site/mkdocs.yml", ": " + room + ".md");
         says(lacks, "src/doc/README.md", "(" + room + ".md)");
         says(lacks, "src/doc/" + room + ".md", "StatefulStack." + name + "(");
-        says(lacks, "src/doc/testing.md", "`" + room + "NodesTest#");
+        says(lacks, "src/doc/run-tests.md", "`" + room + "NodesTest#");
         lacks.assertAll();
     }
 
