@@ -65,6 +65,8 @@
          "release" start real servers for what few changes touch: wrong manifests, old versions, moves of running clusters, a
          year of use. They run before a release, with -Dleft.out=none. -->
     <left.out>exhaustive,release</left.out>
+    <!-- How many cases the sampling tests try: "large" with -Pkube-check. -->
+    <samples>small</samples>
     <jmh.version>1.37</jmh.version>
     <!-- The files that the library reads, as a class. -->
     <made.sources>${project.build.directory}/generated-sources/texts</made.sources>
@@ -361,6 +363,7 @@
             <exclude>**/*$*</exclude>
           </excludes>
           <systemPropertyVariables>
+            <samples>${samples}</samples>
             <!-- A test runs README's first command with the Maven that runs the test. -->
             <maven.home>${maven.home}</maven.home>
             <maven.repo.local>${settings.localRepository}</maven.repo.local>
@@ -887,6 +890,7 @@
       <id>kube-check</id>
       <properties>
         <left.out>release</left.out>
+        <samples>large</samples>
       </properties>
       <build>
         <plugins>
