@@ -48,7 +48,11 @@ public final class FastRsaKeys implements BeforeAllCallback {
     public static final class Generator extends KeyPairGeneratorSpi {
 
         /** Prime number {@code i} is {@code (192 + i) * 2^1016 + OFFSETS[i]}, so that each product has 2,048 bits. */
-        private static final int[] OFFSETS = {1037, 973, 1385, 161, 45, 77, 1555, 193, 197, 1277, 385, 881, 2435, 1261, 615, 617, 1125, 3, 121, 483, 1065, 313, 1585, 137, 287, 381, 515, 389, 277, 105, 2387, 1723, 309, 629, 175, 699, 919, 63, 461, 115, 55, 891, 53, 253, 915, 127, 501, 399};
+        private static final int[] OFFSETS = {
+            1037, 973, 1385, 161, 45, 77, 1555, 193, 197, 1277, 385, 881, 2435, 1261, 615, 617, 1125, 3, 121, 483, 1065,
+            313, 1585, 137, 287, 381, 515, 389, 277, 105, 2387, 1723, 309, 629, 175, 699, 919, 63, 461, 115, 55, 891,
+            53, 253, 915, 127, 501, 399
+        };
 
         private static final AtomicInteger COUNT = new AtomicInteger();
 
@@ -75,7 +79,8 @@ public final class FastRsaKeys implements BeforeAllCallback {
                 KeyFactory keys = KeyFactory.getInstance("RSA");
                 return new KeyPair(
                         keys.generatePublic(new RSAPublicKeySpec(n, e)),
-                        keys.generatePrivate(new RSAPrivateCrtKeySpec(n, e, d, p, q, d.mod(p1), d.mod(q1), q.modInverse(p))));
+                        keys.generatePrivate(
+                                new RSAPrivateCrtKeySpec(n, e, d, p, q, d.mod(p1), d.mod(q1), q.modInverse(p))));
             } catch (GeneralSecurityException failure) {
                 throw new IllegalStateException(failure);
             }

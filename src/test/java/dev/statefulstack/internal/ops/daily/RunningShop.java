@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -80,8 +81,8 @@ final class RunningShop implements Kube {
 
     RunningShop(String manifests) {
         StringBuilder all = new StringBuilder(manifests);
-        for (Workload set :
-                Workload.statefulSetsIn(Snapshot.ofText("manifests", manifests).documents())) {
+        for (Workload set : Workload.statefulSetsIn(Snapshot.ofText("manifests", requested(manifests, "statefulsets"))
+                .documents())) {
             String container = Nodes.text(set.containers().get(0), "name");
             String labels = set.podLabels().toString().replace("=", ": ");
             set.pods()
@@ -175,7 +176,18 @@ final class RunningShop implements Kube {
                 .map(word -> word.replace("secret/", "") + ";" + CERTIFICATE.get("tls.crt") + ";"
                         + CERTIFICATE.get("ca.crt") + ";")
                 .collect(Collectors.joining(" "));
-        return secrets.isEmpty() ? objects : secrets;
+        return secrets.isEmpty() ? requested(objects, String.join(" ", arguments)) : secrets;
+    }
+
+    /** Omits the large objects whose kind the call does not name, because parsing them would take most of a test's time. */
+    private static String requested(String yaml, String call) {
+        List<String> documents = new ArrayList<>(List.of(yaml.split("\n---\n", -1)));
+        for (String kind : List.of("ConfigMap", "CronJob", "Job", "NetworkPolicy")) {
+            if (!call.contains(kind.toLowerCase(Locale.ROOT).replaceFirst("y$", ""))) {
+                documents.removeIf(document -> document.contains("\nkind: " + kind + "\n"));
+            }
+        }
+        return String.join("\n---\n", documents) + "\n";
     }
 
     private static String answer(String call) {
