@@ -102,7 +102,7 @@ class ArchitectureTest {
     static final ArchRule diagramsUseTheIndexOfManifests = onlyUses("diagram", "manifest", "tree", "plan");
 
     @ArchTest
-    static final ArchRule actionsAreData = onlyUses("action", "tree", "manifest", "check", "plan");
+    static final ArchRule actionsAreData = onlyUses("action", "tree", "yaml", "manifest", "check", "plan");
 
     @ArchTest
     static final ArchRule healthChecksAreData = onlyUses("health", "action", "manifest", "tree");

@@ -69,6 +69,7 @@ class PublicApiTest {
             "internal.model.action.Action",
             "internal.model.manifest.Documents",
             "change.Pair",
+            "change.ProcedureKind",
             "change.Remedy",
             "change.SystemComparison",
             "check.Report",

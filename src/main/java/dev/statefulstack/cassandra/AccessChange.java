@@ -27,6 +27,7 @@ final class AccessChange {
                     set,
                     verdicts,
                     "clients need a password",
+                    "prepare-passwords",
                     "Give all clients the user cassandra with the password cassandra: it is the only role at first, and"
                             + " nodes without authentication ignore it. Raise the replication factor of system_auth, and"
                             + " repair it.");
@@ -36,18 +37,19 @@ final class AccessChange {
                     set,
                     verdicts,
                     requiresTls(after) ? "clients need TLS" : "clients no longer need TLS",
+                    "prepare-clients",
                     "Prepare all clients for the new protocol. A driver uses one protocol for all nodes, so it reaches"
                             + " only some of them during the rolling restart.");
         }
     }
 
-    private static void add(StatefulSetPair set, Verdicts verdicts, String what, String step) {
+    private static void add(StatefulSetPair set, Verdicts verdicts, String what, String key, String step) {
         verdicts.add(
                 Effect.AT_RISK,
                 LOCKED_OUT,
                 set.pair().spot("spec", "template"),
                 what,
-                Remedy.steps().before(step, List.of()));
+                Remedy.steps().before(key, step, List.of()));
     }
 
     private static boolean authenticates(Node node) {

@@ -3,6 +3,7 @@ package dev.statefulstack.cassandra;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
+import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
@@ -155,6 +156,7 @@ public final class CassandraChange implements SystemComparison {
                     Remedy.steps()
                             .then(Actions.rolled(set.after()))
                             .after(
+                                    "cleanup",
                                     "Clean up the data that has moved to the new nodes, on one old node at a time.",
                                     commands));
         }
@@ -168,9 +170,11 @@ public final class CassandraChange implements SystemComparison {
         }
         Remedy remedy = Remedy.steps()
                 .before(
+                        "decommission",
                         "Decommission each removed node, which streams its data to the others. This can take hours.",
                         commands)
                 .after(
+                        "check-ring",
                         "Check that no node is down (DN).",
                         List.of(nodetool(set, set.before().firstPod(), "status").repeatedWhile("(?m)^DN ")));
         return new ScaleContract(
@@ -329,10 +333,17 @@ public final class CassandraChange implements SystemComparison {
             upgrades.add(nodetool(set, pod, "upgradesstables").endingRollback());
         }
         Remedy remedy = Remedy.steps()
-                .before("Take snapshots. They are the only way to roll back from Cassandra " + is + ".", snapshots);
+                .partOf(ProcedureKind.UPGRADE)
+                .before(
+                        "snapshot",
+                        "Take snapshots. They are the only way to roll back from Cassandra " + is + ".",
+                        snapshots);
         // The 5.0 image keeps the SSTable format of 4.x, through storage_compatibility_mode.
         if (is.major() > was.major() && is.major() != FIRST_WITH_MODE.major()) {
-            remedy.after("When every node runs Cassandra " + is + ", rewrite all SSTables in its format.", upgrades);
+            remedy.after(
+                    "upgrade-sstables",
+                    "When every node runs Cassandra " + is + ", rewrite all SSTables in its format.",
+                    upgrades);
         }
         verdicts.add(
                 Effect.IN_PLACE,

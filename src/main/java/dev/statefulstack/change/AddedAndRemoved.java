@@ -105,6 +105,7 @@ final class AddedAndRemoved {
                         was + " was removed",
                         Remedy.steps()
                                 .before(
+                                        "select-namespace",
                                         "Select the namespace " + was + ", which the manifests no longer name.",
                                         List.of(Actions.manual("kubectl config set-context --current --namespace="
                                                 + KubectlText.word(was)))));

@@ -2,11 +2,13 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Wait;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Pruning;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The tool that applies the manifests.
@@ -37,15 +39,6 @@ public record Applier(Tool tool, boolean prunes) {
             return title;
         }
     }
-
-    /** Commands that change nothing that the tool manages. */
-    private static final Pattern HARMLESS = Pattern.compile(
-            "kubectl apply |^sleep |^statefulstack rebalance |^kubectl (-n \\S+ )?(exec|get|describe|wait|rollout status) "
-                    // With a comma it extends a list of options that the manifests set.
-                    + "|^kubectl (-n \\S+ )?annotate configmap [^,]*$");
-
-    private static final Pattern HARMLESS_AFTERWARDS =
-            Pattern.compile(HARMLESS.pattern() + "|^kubectl (-n \\S+ )?(delete|create job) ");
 
     static final Rule PRUNED = Rule.warning(
             "change-object-pruned",
@@ -101,18 +94,20 @@ public record Applier(Tool tool, boolean prunes) {
             for (Step step : steps) {
                 all.add(
                         applies(step)
-                                ? new Step("Merge the change: " + tool + " applies the manifests.", List.of())
+                                ? new Step("merge", "Merge the change: " + tool + " applies the manifests.", List.of())
                                 : step);
             }
             return all;
         }
         all.add(new Step(
+                "suspend-gitops",
                 "Pause " + tool + ": it would apply everything at once, or undo some of these steps."
                         + " statefulstack apply does this for you, and runs the steps.",
                 List.of(Actions.manual(tool.pause))));
-        all.add(new Step("Merge the change, and check out the merged branch.", List.of()));
+        all.add(new Step("merge", "Merge the change, and check out the merged branch.", List.of()));
         all.addAll(steps);
         all.add(new Step(
+                "resume-gitops",
                 "Resume " + tool
                         + (tool == Tool.ARGOCD
                                 ? ", with the options that the application had, such as --self-heal and --auto-prune."
@@ -122,7 +117,9 @@ public record Applier(Tool tool, boolean prunes) {
     }
 
     private static boolean applies(Step step) {
-        return step.commands().stream().anyMatch(command -> command.contains("kubectl apply "));
+        return step.actions().stream()
+                .anyMatch(action -> action.operation() instanceof Operation.Apply apply
+                        && !apply.source().isEmpty());
     }
 
     /** Whether the manifests are applied at once, and the other steps change nothing that is in them. */
@@ -130,13 +127,32 @@ public record Applier(Tool tool, boolean prunes) {
         boolean isApplied = false;
         for (Step step : steps) {
             boolean applies = applies(step);
-            // Objects that are deleted afterwards are no longer in the manifests, and Jobs from CronJobs never were.
-            Pattern harmless = isApplied ? HARMLESS_AFTERWARDS : HARMLESS;
-            if ((isApplied && applies) || !step.commands().stream().allMatch(harmless.asPredicate())) {
+            boolean followsManifests = isApplied;
+            if ((isApplied && applies)
+                    || !step.actions().stream().allMatch(action -> isHarmless(action.operation(), followsManifests))) {
                 return false;
             }
             isApplied |= applies;
         }
         return isApplied;
+    }
+
+    /** Whether the operation can run while the tool reconciles. */
+    private static boolean isHarmless(Operation operation, boolean followsManifests) {
+        if (operation instanceof Write.Delete || operation instanceof Write.CreateJob) {
+            // Objects that are deleted afterwards are no longer in the manifests, and Jobs from CronJobs never were.
+            return followsManifests;
+        } else if (operation instanceof Write.Annotate annotate) {
+            // With a comma it extends a list of options that the manifests set.
+            return annotate.annotations().values().stream().noneMatch(value -> value.contains(","));
+        } else if (operation instanceof Operation.Text text) {
+            return text.line().isEmpty();
+        }
+        return operation instanceof Operation.Apply
+                || operation instanceof Operation.InPod
+                || operation instanceof Operation.Routine
+                || operation instanceof Operation.CheckSecrets
+                || operation instanceof Operation.Sleep
+                || operation instanceof Wait;
     }
 }

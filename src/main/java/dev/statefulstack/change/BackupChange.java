@@ -127,7 +127,9 @@ final class BackupChange {
                     spot,
                     "the backups move from " + old.location() + " to " + now.location(),
                     Remedy.fix("keep the location, unless you mean to move the backups")
+                            .partOf(ProcedureKind.BACKUP_LOCATION)
                             .after(
+                                    "backup-in-new-location",
                                     "Take the first backup in the new location, once the manifests are in the cluster.",
                                     commands)
                             .keepingRisk());
@@ -192,7 +194,7 @@ final class BackupChange {
                 risk.why(),
                 isAllowed
                         ? Remedy.steps()
-                        : Remedy.steps().first("Take a backup.", Actions.runOnce(cronJob, "-before-change")));
+                        : Remedy.steps().first("backup", "Take a backup.", Actions.runOnce(cronJob, "-before-change")));
     }
 
     /** Returns null if the change does not risk the data of the stack. */

@@ -3,8 +3,8 @@ package dev.statefulstack.change;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.ShellLine;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -13,11 +13,13 @@ import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -200,13 +202,13 @@ public final class Change {
 
     /** One verdict stands for all objects of the namespace. */
     private static Verdict withoutNamespace(Document first) {
-        Action create = new Action(new Operation.Call(List.of("create", "namespace", first.namespace())), null);
+        Action create = new Action(new Write.CreateNamespace(first.namespace()), null);
         return new Verdict(
                 Effect.REJECTED,
                 Invalid.RULE,
                 new Pair(null, first).spot(),
                 "the namespace " + first.namespace() + " does not exist, so none of its objects was validated",
-                Remedy.steps().first("Create the namespace.", List.of(create)),
+                Remedy.steps().first("create-namespace", "Create the namespace.", List.of(create)),
                 0);
     }
 
@@ -376,6 +378,18 @@ public final class Change {
     /** All verdicts, sorted by effect from most to least severe, then by severity, then in the order of the manifests. */
     public List<Verdict> verdicts() {
         return verdicts;
+    }
+
+    /** Returns the procedures of each stack that has one, by {@link Document#stackId}. */
+    public Map<String, Set<ProcedureKind>> procedures() {
+        Map<String, Set<ProcedureKind>> procedures = new TreeMap<>();
+        for (Verdict verdict : verdicts) {
+            verdict.procedure()
+                    .ifPresent(kind -> procedures
+                            .computeIfAbsent(verdict.stackId(), stack -> EnumSet.noneOf(ProcedureKind.class))
+                            .add(kind));
+        }
+        return procedures;
     }
 
     /** Whether the {@link #steps} apply the change. If not, they say what to change in the manifests instead. */

@@ -62,6 +62,7 @@ record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersi
                         "the pod template reads " + INDEX_LABEL,
                         Remedy.steps()
                                 .after(
+                                        "restart-after-kubernetes-upgrade",
                                         "Restart these pods after the Kubernetes upgrade.",
                                         List.of(
                                                 Actions.restart(set.after().document()),

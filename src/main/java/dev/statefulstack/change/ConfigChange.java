@@ -1,7 +1,11 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.FieldValue;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Pruning;
@@ -122,13 +126,12 @@ final class ConfigChange {
         if (annotations.entrySet().containsAll(exemption.entrySet())) {
             return Remedy.steps();
         }
-        List<String> words =
-                new ArrayList<>(List.of("annotate", "configmap", old.name(), "--overwrite", Actions.FLUX_KEEPS));
-        exemption.forEach((key, value) -> words.add(key + "=" + value));
+
         return Remedy.steps()
                 .before(
+                        "exempt-from-pruning",
                         "Exempt the old ConfigMaps from pruning by Argo CD and Flux: pods need them until they are replaced.",
-                        List.of(Actions.call(old, words.toArray(String[]::new))));
+                        List.of(new Action(new Write.Annotate(Selection.of(old), exemption, true), old)));
     }
 
     /** Whether it is a key of {@code stringData} that no manifest has any more. */
@@ -146,14 +149,9 @@ final class ConfigChange {
                     key + " was removed from stringData, but the Secret still has it",
                     Remedy.steps()
                             .after(
+                                    "remove-secret-keys",
                                     "Remove keys that are still in Secrets.",
-                                    List.of(Actions.call(
-                                                    pair.document(),
-                                                    "patch",
-                                                    "secret",
-                                                    pair.name(),
-                                                    "-p",
-                                                    "{\"data\":{\"" + key + "\":null}}")
+                                    List.of(Actions.patch(pair.document(), FieldValue.of(null, "data", key))
                                             .deletingData())));
         }
         return kept;

@@ -77,10 +77,14 @@ final class ConfigUsers {
         List<Action> commands = new ArrayList<>(serverRestarts);
         commands.addAll(restarts);
         if (!commands.isEmpty()) {
-            remedy.after("Restart the pods that read their configuration only at startup.", commands);
+            remedy.after(
+                    "restart-for-configuration",
+                    "Restart the pods that read their configuration only at startup.",
+                    commands);
         }
         if (!deletions.isEmpty()) {
             remedy.after(
+                    "rerun-jobs-by-hand",
                     "If a Job has to run again with the new data, delete it, and apply the manifests once more.",
                     List.copyOf(deletions));
         }

@@ -2,6 +2,9 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.FieldValue;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.plan.Names;
@@ -74,11 +77,12 @@ final class OtherChange {
         if (!Nodes.text(before.root(), "spec", "persistentVolumeReclaimPolicy").matches("Delete|Recycle")) {
             return Remedy.steps();
         }
-        String patch = "{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}";
+        FieldValue retain = FieldValue.of("Retain", "spec", "persistentVolumeReclaimPolicy");
         return Remedy.steps()
                 .before(
+                        "retain-disk",
                         "Keep the disk when the PersistentVolume is deleted.",
-                        List.of(Actions.call(before, "patch", "pv", before.name(), "-p", patch)));
+                        List.of(Actions.patch(before, Selection.named(ResourceType.PV, before.name()), retain)));
     }
 
     private static boolean isImmutable(String kind, Difference difference) {

@@ -7,6 +7,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import java.util.ArrayList;
@@ -124,8 +125,7 @@ public final class PlanText {
     private static boolean destroys(Action action) {
         return (action.impact().compareTo(Action.Impact.ENDS_ROLLBACK) >= 0
                         && !(action.operation() instanceof Operation.RunJob))
-                || (action.operation() instanceof Operation.Call call
-                        && call.arguments().get(0).equals("delete"));
+                || action.operation() instanceof Write.Deletion;
     }
 
     /** Whether the action deletes an earlier run of a Job that the step creates, such as a backup. */
@@ -134,8 +134,8 @@ public final class PlanText {
         return job != null
                 && job.kind().equals("Job")
                 && step.actions().stream()
-                        .anyMatch(other -> other.operation() instanceof Operation.Call call
-                                && call.arguments().containsAll(List.of("create", "job", job.name())));
+                        .anyMatch(other -> other.operation() instanceof Write.CreateJob create
+                                && create.name().equals(job.name()));
     }
 
     private static String title(int index, String title) {

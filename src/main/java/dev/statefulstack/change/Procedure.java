@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Kustomized;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -33,11 +34,11 @@ final class Procedure {
     /** The remedies of each object, by its document in the new version. */
     private final IdentityHashMap<Document, List<Remedy>> remedies = new IdentityHashMap<>();
 
-    private final Map<String, List<Action>> first = new LinkedHashMap<>();
-    private final Map<String, List<Action>> before = new LinkedHashMap<>();
-    private final Map<String, List<Action>> justBefore = new LinkedHashMap<>();
-    private final Map<String, List<Action>> awaited = new LinkedHashMap<>();
-    private final Map<String, List<Action>> after = new LinkedHashMap<>();
+    private final Map<Heading, List<Action>> first = new LinkedHashMap<>();
+    private final Map<Heading, List<Action>> before = new LinkedHashMap<>();
+    private final Map<Heading, List<Action>> justBefore = new LinkedHashMap<>();
+    private final Map<Heading, List<Action>> awaited = new LinkedHashMap<>();
+    private final Map<Heading, List<Action>> after = new LinkedHashMap<>();
 
     /** What gets rotated passwords first, and what gets them last; by {@link Document#key}. */
     private final Set<String> servers = new HashSet<>();
@@ -54,6 +55,7 @@ final class Procedure {
         for (Verdict verdict : verdicts) {
             if (verdict.blocksApply()) {
                 stops.add(new Step(
+                        "refused",
                         verdict.spot().object().document() + ": "
                                 + verdict.remedy().fix(),
                         List.of()));
@@ -70,7 +72,7 @@ final class Procedure {
     static List<Step> steps(List<Verdict> verdicts, List<Document> applied) {
         return new Procedure(verdicts)
                 .steps(applied).stream()
-                        .map(step -> new Step(step.title(), Action.distinct(step.actions())))
+                        .map(step -> new Step(step.key(), step.title(), Action.distinct(step.actions())))
                         .toList();
     }
 
@@ -103,7 +105,7 @@ final class Procedure {
         apply(applied, inTurn, steps, last);
         steps.addAll(listed(awaited));
         if (!last.isEmpty()) {
-            steps.add(last.step("Apply the clients, now that the servers accept their credentials."));
+            steps.add(last.step("apply-clients", "Apply the clients, now that the servers accept their credentials."));
         }
         // A member can be rebuilt only when the other steps have put all replicas in place.
         listed(after).stream()
@@ -118,20 +120,26 @@ final class Procedure {
         StringJoiner labels = new StringJoiner(",");
         Nodes.strings(job.root(), "metadata", "labels").forEach((key, value) -> labels.add(key + "=" + value));
         List<Action> commands = List.of(
-                Actions.delete(job, "--ignore-not-found"), Actions.apply(file(job), labels.toString(), List.of(job)));
-        return new Step("Delete " + job + " and apply it again, so that it reads the new values.", commands);
+                Actions.delete(job, Flag.IF_PRESENT), Actions.apply(file(job), labels.toString(), List.of(job)));
+        return new Step(
+                "rerun-job:" + job.name(),
+                "Delete " + job + " and apply it again, so that it reads the new values.",
+                commands);
     }
 
-    /** Merges steps with the same title. */
-    private static void collect(Collection<Step> steps, Map<String, List<Action>> all) {
+    /** Steps merge by key. Those of different stacks stay apart if their titles name the stack or its version. */
+    private record Heading(String key, String title) {}
+
+    private static void collect(Collection<Step> steps, Map<Heading, List<Action>> all) {
         for (Step step : steps) {
-            all.computeIfAbsent(step.title(), title -> new ArrayList<>()).addAll(step.actions());
+            all.computeIfAbsent(new Heading(step.key(), step.title()), heading -> new ArrayList<>())
+                    .addAll(step.actions());
         }
     }
 
-    private static List<Step> listed(Map<String, List<Action>> steps) {
+    private static List<Step> listed(Map<Heading, List<Action>> steps) {
         List<Step> listed = new ArrayList<>();
-        steps.forEach((title, commands) -> listed.add(new Step(title, commands)));
+        steps.forEach((heading, commands) -> listed.add(new Step(heading.key(), heading.title(), commands)));
         return listed;
     }
 
@@ -169,6 +177,7 @@ final class Procedure {
         }
         if (!common.isEmpty()) {
             steps.add(common.step(
+                    "apply",
                     inTurn.isEmpty()
                             ? (last.isEmpty()
                                             ? "Apply the manifests."
@@ -182,8 +191,10 @@ final class Procedure {
             if (selection != null) {
                 Unit unit = new Unit();
                 unit.add(selection.of(set));
-                steps.add(unit.step("Apply " + set.document() + " alone, and wait until its pods are replaced."
-                        + (selection.isApart(set) ? "" : separation(set))));
+                steps.add(unit.step(
+                        "apply:" + set.name(),
+                        "Apply " + set.document() + " alone, and wait until its pods are replaced."
+                                + (selection.isApart(set) ? "" : separation(set))));
             }
         }
     }
@@ -223,7 +234,7 @@ final class Procedure {
             return files.stream().allMatch(file -> file.documents().isEmpty());
         }
 
-        Step step(String title) {
+        Step step(String key, String title) {
             Set<String> notes = new LinkedHashSet<>();
             // Several documents can share a remedy, and so its actions.
             Set<Action> stop = new LinkedHashSet<>();
@@ -255,7 +266,7 @@ final class Procedure {
             all.addAll(then);
             StringJoiner text = new StringJoiner(" ").add(title);
             notes.forEach(text::add);
-            return new Step(text.toString(), all);
+            return new Step(key, text.toString(), all);
         }
     }
 

@@ -1,7 +1,8 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -30,14 +31,10 @@ final class RecentlyReadyPods {
         if (!set.isParallel() || seconds == 0 || ready <= available || unavailable < 2) {
             return rollout;
         }
-        Action wait = Actions.await(
-                stored,
-                "wait",
-                "statefulset/" + set.name(),
-                "--for=jsonpath={.status.availableReplicas}=" + ready,
-                "--timeout=" + (seconds + 600L) + "s");
+        Action wait = new Action(new Wait.Available(Selection.of(stored), ready, seconds + 600L), stored);
         Remedy remedy = rollout.remedy()
                 .before(
+                        "await-available:" + stored.name(),
                         "Wait until the ready pods of " + stored + " have been ready for " + seconds + " s.",
                         // kubectl waits for an exact number, and the other pods may or may not become ready.
                         ready == set.replicas() ? List.of(wait) : List.of());

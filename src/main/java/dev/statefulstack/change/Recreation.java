@@ -2,7 +2,12 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.FieldValue;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -45,6 +50,7 @@ final class Recreation {
             remedy.keepVolumes(before);
         }
         boolean moves = StorageChange.moves(set, subject.versions());
+        remedy.partOf(moves ? ProcedureKind.VOLUME_MOVE : ProcedureKind.RECREATION);
         if (!moves) {
             grow(remedy);
             keepClass(remedy);
@@ -57,7 +63,7 @@ final class Recreation {
         remedy.replace(
                 before.document() + " is deleted without its pods and volumes, and created again: until then, lost pods"
                         + " are not replaced." + (restarts ? " Then its pods are replaced one at a time." : ""),
-                List.of(Actions.delete(before.document(), "--cascade=orphan")));
+                List.of(Actions.delete(before.document(), Flag.ORPHAN)));
         List<String> pods = after.pods();
         pods.retainAll(before.pods());
         if (!addedClaims().isEmpty()) {
@@ -110,18 +116,16 @@ final class Recreation {
         List<String> staying = before.pods();
         staying.retainAll(after.pods());
         for (String pod : staying) {
-            commands.add(Actions.call(
+            commands.add(Actions.patch(
                     before.document(),
-                    "patch",
-                    "pvc",
-                    claim + "-" + pod,
-                    "-p",
-                    "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"" + size + "\"}}}}"));
+                    Selection.named(ResourceType.PVC, claim + "-" + pod),
+                    FieldValue.of(size, "spec", "resources", "requests", "storage")));
         }
         if (!staying.isEmpty()) {
             commands.add(grown(staying.stream().map(pod -> claim + "-" + pod).toList(), size));
         }
-        remedy.before("Expand the PVCs. Their StorageClass needs allowVolumeExpansion: true.", commands);
+        remedy.before(
+                "expand-volumes", "Expand the PVCs. Their StorageClass needs allowVolumeExpansion: true.", commands);
     }
 
     private Action grown(List<String> claims, String size) {
@@ -135,12 +139,12 @@ final class Recreation {
         if (subject.below("spec", "selector").isEmpty() || missing.isEmpty()) {
             return;
         }
-        List<String> words = new ArrayList<>(List.of("label", "--overwrite", "pod"));
-        words.addAll(before.pods());
-        missing.forEach((key, value) -> words.add(key + "=" + value));
+
         remedy.before(
+                "relabel-pods",
                 "Add the labels of the new selector to the running pods.",
-                List.of(Actions.call(before.document(), words.toArray(String[]::new))));
+                List.of(Actions.of(
+                        before, new Write.Label(Selection.named(ResourceType.POD, before.pods()), missing))));
     }
 
     private List<String> addedClaims() {

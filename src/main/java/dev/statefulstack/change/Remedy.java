@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.FieldValue;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -12,6 +13,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Remedy {
-    /** The beginning of a manual step's title. {@code plan} leaves that step out if it takes a backup itself. */
-    public static final String BACK_UP = "Back up the cluster:";
+    /** One of the methods that add a step, such as {@link #before(String, String, List)}. */
+    @FunctionalInterface
+    public interface StepAdder {
+        void accept(String key, String title, List<Action> commands);
+    }
+
+    /** The key of a manual step that {@code plan} leaves out if it takes a backup itself. */
+    public static final String MANUAL_BACKUP = "manual-backup";
 
     private String fix;
     private final List<Step> before = new ArrayList<>();
@@ -41,6 +49,7 @@ public final class Remedy {
     private final List<Workload> sequential = new ArrayList<>();
     private final Map<Applier.Tool, String> fixes = new EnumMap<>(Applier.Tool.class);
     private Applier.@Nullable Tool preventedBy;
+    private @Nullable ProcedureKind procedure;
     private boolean deletesData;
     private boolean deletesObject;
     private boolean keepsRisk;
@@ -61,27 +70,37 @@ public final class Remedy {
         return new Remedy("");
     }
 
-    /** Adds a step before anything is applied. Without commands, it is a manual step. */
-    public Remedy before(String title, List<Action> commands) {
-        before.add(new Step(title, commands));
+    /** Names the procedure that the steps belong to. */
+    public Remedy partOf(ProcedureKind kind) {
+        procedure = kind;
+        return this;
+    }
+
+    Optional<ProcedureKind> procedure() {
+        return Optional.ofNullable(procedure);
+    }
+
+    /** Adds a step with this {@link Step#key} before anything is applied. Without commands, it is a manual step. */
+    public Remedy before(String key, String title, List<Action> commands) {
+        before.add(new Step(key, title, commands));
         return this;
     }
 
     /** Adds a step before those of all other verdicts. */
-    public Remedy first(String title, List<Action> commands) {
+    public Remedy first(String key, String title, List<Action> commands) {
         isFirst = true;
-        return before(title, commands);
+        return before(key, title, commands);
     }
 
     /** Adds a step after the preparations of all verdicts, which may need running pods. Without commands, it adds none. */
-    public void justBefore(String title, List<Action> commands) {
+    public void justBefore(String key, String title, List<Action> commands) {
         if (!commands.isEmpty()) {
-            justBefore.add(new Step(title, commands));
+            justBefore.add(new Step(key, title, commands));
         }
     }
 
     void dropManualBackup() {
-        before.removeIf(step -> step.title().startsWith(BACK_UP));
+        before.removeIf(step -> step.key().equals(MANUAL_BACKUP));
     }
 
     boolean isFirst() {
@@ -141,8 +160,8 @@ public final class Remedy {
     }
 
     /** When the servers have been applied, and before their clients are applied or restarted. */
-    Remedy await(String title, List<Action> commands) {
-        awaited.add(new Step(title, commands));
+    Remedy await(String key, String title, List<Action> commands) {
+        awaited.add(new Step(key, title, commands));
         return this;
     }
 
@@ -152,7 +171,10 @@ public final class Remedy {
             // It runs when its stack starts.
             return this;
         }
-        return await("Wait until the Jobs have written the users and passwords.", List.of(Actions.completed(job)));
+        return await(
+                "await-users",
+                "Wait until the Jobs have written the users and passwords.",
+                List.of(Actions.completed(job)));
     }
 
     /** Applies the clients in a later step than the servers, as far as files or labels distinguish them. */
@@ -169,8 +191,8 @@ public final class Remedy {
     }
 
     /** When everything has been applied. */
-    public Remedy after(String title, List<Action> commands) {
-        after.add(new Step(title, commands));
+    public Remedy after(String key, String title, List<Action> commands) {
+        after.add(new Step(key, title, commands));
         return this;
     }
 
@@ -180,10 +202,11 @@ public final class Remedy {
     }
 
     private Remedy keepVolumes(Workload set, String when, String inWords) {
-        String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"" + when + "\":\"Retain\"}}}";
+        FieldValue retain = FieldValue.of("Retain", "spec", "persistentVolumeClaimRetentionPolicy", when);
         return before(
+                "retain-volumes:" + when,
                 "Keep the volumes when the StatefulSet " + inWords + ".",
-                List.of(Actions.call(set.document(), "patch", "statefulset", set.name(), "-p", patch)));
+                List.of(Actions.patch(set.document(), retain)));
     }
 
     /** Deletes the PVCs of removed members, which would otherwise rejoin with stale data after a scale-up. */
@@ -191,11 +214,12 @@ public final class Remedy {
         List<Action> commands = new ArrayList<>();
         for (String pod : set.isClaimDeleted() ? List.<String>of() : set.removedPods()) {
             for (String claim : set.before().claimsOf(pod)) {
-                commands.add(Actions.call(set.before().document(), "delete", "pvc", claim)
-                        .deletingData());
+                commands.add(Actions.deleteClaim(set.before(), claim));
             }
         }
-        return commands.isEmpty() ? this : after(RemovedVolumes.title(set), set.keptPods() == 0 ? List.of() : commands);
+        return commands.isEmpty()
+                ? this
+                : after(RemovedVolumes.key(set), RemovedVolumes.title(set), set.keptPods() == 0 ? List.of() : commands);
     }
 
     /** Deletes an object that is no longer in the manifests, together with all others of them. */
@@ -205,6 +229,7 @@ public final class Remedy {
         // Nothing serves the data of a deleted StatefulSet, and a Secret may hold the only key to it.
         boolean hasData = document.kind().matches("StatefulSet|Secret");
         return after(
+                "delete-removed",
                 "Delete the objects that were removed from the manifests, once nothing needs them.",
                 List.of(hasData ? delete.deletingData() : delete));
     }
@@ -262,7 +287,7 @@ public final class Remedy {
         fix = redaction.apply(fix).replace("kubectl -n ", printer.program() + " -n ");
         fixes.replaceAll((tool, instead) -> redaction.apply(instead));
         notes.replaceAll(redaction);
-        UnaryOperator<Step> redacted = step -> new Step(redaction.apply(step.title()), step.actions());
+        UnaryOperator<Step> redacted = step -> new Step(step.key(), redaction.apply(step.title()), step.actions());
         before.replaceAll(redacted);
         justBefore.replaceAll(redacted);
         after.replaceAll(redacted);

@@ -17,7 +17,11 @@ public final class RemovedVolumes {
     public static Remedy manually(Remedy remedy, StatefulSetPair set) {
         return set.isClaimDeleted() || set.before().claimTemplates().isEmpty()
                 ? remedy
-                : remedy.after(title(set), List.of());
+                : remedy.after(key(set), title(set), List.of());
+    }
+
+    static String key(StatefulSetPair set) {
+        return "delete-volumes:" + set.after().name();
     }
 
     static String title(StatefulSetPair set) {

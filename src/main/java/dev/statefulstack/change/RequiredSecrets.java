@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.credential.ValueSource;
 import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -18,14 +19,19 @@ final class RequiredSecrets {
     private RequiredSecrets() {}
 
     static boolean isCheck(Step step) {
-        return step.title().startsWith(CHECK);
+        return step.actions().get(0).operation() instanceof Operation.CheckSecrets;
     }
 
     static String titleInApply(Step check) {
+        Operation.CheckSecrets secrets =
+                (Operation.CheckSecrets) check.actions().get(0).operation();
         return "Check that "
-                + check.title()
-                        .substring(CHECK.length())
-                        .replaceFirst("^these Secrets exist.*", "the Secrets of the new pods exist.");
+                + (secrets.keys().isEmpty() ? "the Secrets of the new pods exist." : check.printable(hasKeys(secrets)));
+    }
+
+    private static String hasKeys(Operation.CheckSecrets check) {
+        return "the Secret " + check.names().get(0) + " has " + (check.keys().size() == 1 ? "the key " : "the keys ")
+                + String.join(", ", check.keys()) + ".";
     }
 
     /** The steps that check the Secrets and keys that are new in a workload, unless the manifests provide them. */
@@ -50,20 +56,21 @@ final class RequiredSecrets {
             }
             keys.removeAll(knownKeys);
             if (!keys.isEmpty()) {
+                Operation.CheckSecrets check = new Operation.CheckSecrets(List.of(secret), List.copyOf(keys));
                 keySteps.add(new Step(
-                        CHECK + "the Secret " + secret + " has " + (keys.size() == 1 ? "the key " : "the keys ")
-                                + String.join(", ", keys) + ".",
-                        List.of(Actions.call(after.document(), "describe", "secret", secret))));
+                        "check-secret-keys:" + secret + ":" + String.join(",", keys),
+                        CHECK + hasKeys(check),
+                        List.of(Actions.of(after, check))));
             }
         });
         if (!missing.isEmpty()) {
-            List<String> words = new ArrayList<>(List.of("get", "secret"));
-            words.addAll(missing);
+
             remedy.before(
+                    "check-secrets",
                     CHECK + "these Secrets exist. Create those that are not found.",
-                    List.of(Actions.call(after.document(), words.toArray(String[]::new))));
+                    List.of(Actions.of(after, new Operation.CheckSecrets(missing, List.of()))));
         }
-        keySteps.forEach(step -> remedy.before(step.title(), step.actions()));
+        keySteps.forEach(step -> remedy.before(step.key(), step.title(), step.actions()));
         return remedy;
     }
 

@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.credential.ConfigReader;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.ValueSource;
@@ -168,7 +169,7 @@ public final class RotationVerdicts {
             return;
         }
         if (rotation.conflicts() && credential.agreement() == Credential.Agreement.CA) {
-            draft(Effect.AT_RISK, CA, rotation, Remedy.steps()).before(CA_STEP, List.of());
+            draft(Effect.AT_RISK, CA, rotation, Remedy.steps()).before("trust-both-cas", CA_STEP, List.of());
             return;
         }
         switch (credential.read()) {
@@ -196,18 +197,20 @@ public final class RotationVerdicts {
         Document server = workload.document();
         if (credential.command().isEmpty()) {
             remedy.before(
-                    "If the " + credential.name() + " has a new value: " + credential.instructions() + ".", List.of());
+                    "change-credential:" + credential.name(),
+                    "If the " + credential.name() + " has a new value: " + credential.instructions() + ".",
+                    List.of());
             return;
         }
         String pod = workload.isStatefulSet()
                 ? workload.firstPod()
                 : server.kind().toLowerCase(Locale.ROOT) + "/" + server.name();
-        List<String> words =
-                new ArrayList<>(List.of("exec", "-it", pod, "-c", Nodes.text(rotation.container(), "name"), "--"));
-        words.addAll(credential.command());
+        Operation.Exec exec =
+                new Operation.Exec(pod, Nodes.text(rotation.container(), "name"), credential.command(), List.of());
         remedy.before(
+                "change-credential:" + server.name() + ":" + credential.name(),
                 "Change the " + credential.name() + " in " + server + " first. " + credential.instructions(),
-                List.of(Actions.call(server, words.toArray(String[]::new)).manual()));
+                List.of(Actions.of(workload, new Operation.ExecInTerminal(exec)).manual()));
     }
 
     private void job(Rotation rotation) {
@@ -245,6 +248,7 @@ public final class RotationVerdicts {
                     rotation,
                     draft(Effect.IN_PLACE, ROTATED, rotation, Remedy.steps())
                             .await(
+                                    "await-kubelet:" + rotation.pair().name(),
                                     "Wait about two minutes, until the kubelet has updated the mounted Secret of "
                                             + rotation.pair().document() + ".",
                                     List.of(Actions.sleep(120))));

@@ -71,6 +71,14 @@ final class ScaleChange {
 
     private static void report(
             ChangedObject subject, Difference difference, StatefulSetPair set, ScaleContract contract) {
+        Remedy remedy = contract.remedy();
+        // Members that join and leave by themselves are a plain change.
+        if (!remedy.before().isEmpty() || !remedy.after().isEmpty()) {
+            remedy.partOf(
+                    set.after().replicas() > set.before().replicas()
+                            ? ProcedureKind.SCALE_UP
+                            : ProcedureKind.SCALE_DOWN);
+        }
         String text = difference.values() + "; " + pods(set);
         subject.add(
                 contract.effect(),
@@ -114,6 +122,7 @@ final class ScaleChange {
         }
         Remedy remedy = Remedy.steps()
                 .before(
+                        "drain-members:" + set.after().name(),
                         "Move data and votes off " + shown(set.removedPods()) + ", with the system's own tools.",
                         List.of());
         return new ScaleContract(Effect.AT_RISK, DOWN, majority(before, after), RemovedVolumes.manually(remedy, set));
@@ -128,7 +137,7 @@ final class ScaleChange {
                 VOTERS,
                 majority(set.before(), set.after()),
                 Remedy.fix("change the number of members first, and everything else when all have joined")
-                        .before(first, List.of())
+                        .before("change-membership:" + set.after().name(), first, List.of())
                         .then(Actions.rolled(set.after())));
     }
 

@@ -81,6 +81,7 @@ final class SecurePhaseChange {
                     "back to " + to.call(),
                     Remedy.steps()
                             .before(
+                                    "leave-phase",
                                     "Make sure that no application depends on " + from.call()
                                             + " any more, and that the stack's last Job has completed.",
                                     List.of(Actions.notice())));
@@ -118,21 +119,24 @@ final class SecurePhaseChange {
         }
         Remedy remedy = Remedy.steps();
         if (from.isPhase()) {
-            remedy.before("Wait until " + from.call() + " has reached all members.", finished());
+            remedy.before("await-phase", "Wait until " + from.call() + " has reached all members.", finished());
         }
         String stack = sets.get(0).after().document().stackId();
         switch (to) {
             case PREPARE ->
                 remedy.after(
+                        "next-phase",
                         "Next for " + stack + ": apply " + to.next().call() + ". " + switching(),
                         List.of(Actions.notice()));
             case SWITCH ->
                 remedy.after(
+                        "next-phase",
                         "Next for " + stack
                                 + ": switch all other applications to TLS and their logins now, then apply .secure().",
                         List.of(Actions.notice()));
             default ->
                 remedy.before(
+                        "last-phase",
                         "From now on, " + stack
                                 + " admits only declared clients with TLS and a login. All applications must have switched.",
                         List.of(Actions.notice()));
@@ -180,7 +184,7 @@ final class SecurePhaseChange {
     }
 
     private void report(String what, Remedy remedy) {
-        verdicts.add(Effect.IN_PLACE, PHASE, spot(), what, remedy);
+        verdicts.add(Effect.IN_PLACE, PHASE, spot(), what, remedy.partOf(ProcedureKind.SECURE_PHASE));
     }
 
     private void refuse(String what, String fix) {

@@ -77,6 +77,7 @@ final class SecurityChange {
                     "the login " + login + " will be disabled; its data and its Secret stay",
                     Remedy.fix("if an application still uses it, keep .login(\"" + login + "\")")
                             .before(
+                                    "disable-login:" + login,
                                     "This change disables the login " + login + " of "
                                             + pair.document().stackId() + ". No application may need it.",
                                     List.of(Actions.notice())));

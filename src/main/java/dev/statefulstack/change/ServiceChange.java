@@ -340,6 +340,7 @@ final class ServiceChange {
                 difference.values(),
                 Remedy.steps()
                         .before(
+                                "await-port-unused:" + after.name() + ":" + port,
                                 "Wait until no client uses port " + port + " of " + after
                                         + ". Until then, keep it open next to the new one.",
                                 List.of()));

@@ -2,9 +2,11 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.FieldValue;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Names;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
@@ -42,18 +44,19 @@ record ServiceLeft(Versions versions, Pair pair, ServiceDocument service) {
     }
 
     private Remedy byNumber(int port, String number) {
-        String patch =
-                "[{\"op\":\"replace\",\"path\":\"/spec/ports/" + port + "/targetPort\",\"value\":" + number + "}]";
+        Object value = Names.isDecimal(number, 9) ? Integer.valueOf(number) : number;
+        FieldValue target = FieldValue.of(value, "spec", "ports", Integer.toString(port), "targetPort");
         return Remedy.steps()
                 .before(
+                        "numeric-target-ports",
                         "Switch the Services that are left behind to numeric target ports.",
-                        List.of(Actions.call(
-                                service.document(), "patch", "service", service.name(), "--type=json", "-p", patch)));
+                        List.of(Actions.jsonPatch(service.document(), List.of(target))));
     }
 
     private Remedy withoutPort(String name) {
         return Remedy.steps()
                 .before(
+                        name.contains("metrics") ? "update-dashboards:" + service.name() : "redirect-clients",
                         name.contains("metrics")
                                 ? "The metrics of " + service.document()
                                         + " stop with the old pods. Update the dashboards and alerts that use them."

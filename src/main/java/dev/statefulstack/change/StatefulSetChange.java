@@ -3,6 +3,8 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.Amount;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -134,9 +136,12 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
         return release.isEmpty() || !new StatefulSetPair(subject.pair(), before, after).leavesHelm()
                 ? remedy
                 : remedy.after(
+                        "delete-helm-records",
                         "When you are sure that you will not roll back, delete Helm's release records. Do not run helm uninstall: it"
                                 + " would delete these objects.",
-                        List.of(Actions.call(before.document(), "delete", "secret", "-l", "owner=helm,name=" + release)
+                        List.of(Actions.delete(
+                                        before.document(),
+                                        Selection.matching("owner=helm,name=" + release, ResourceType.SECRET))
                                 .endingRollback()));
     }
 

@@ -10,23 +10,38 @@ import org.jspecify.annotations.Nullable;
 
 /** One step of a procedure. {@code plan} prints its actions, and {@code apply} runs them. */
 public final class Step {
+    private final String key;
     private final String title;
     private final List<Action> actions;
     private final ShellLine shell;
 
     /** Without actions, a person does what the title says. */
-    Step(String title, List<Action> actions) {
-        this(title, actions.isEmpty() ? List.of(Actions.manual("")) : actions, ShellLine.PLAIN);
+    Step(String key, String title, List<Action> actions) {
+        this(key, title, actions.isEmpty() ? List.of(Actions.manual("")) : actions, ShellLine.PLAIN);
     }
 
-    private Step(String title, List<Action> actions, ShellLine shell) {
+    private Step(String key, String title, List<Action> actions, ShellLine shell) {
+        this.key = key;
         this.title = Printable.line(title);
         this.actions = List.copyOf(actions);
         this.shell = shell;
     }
 
     Step printedBy(ShellLine other) {
-        return new Step(title, actions, other);
+        return new Step(key, title, actions, other);
+    }
+
+    /**
+     * Returns what tells the step from the others of its stack, such as {@code backup} or {@code move-volumes:db}. Records in clusters
+     * store it, so it never changes. Only names follow the colon: no count, version or image.
+     */
+    public String key() {
+        return key;
+    }
+
+    /** Returns a string about the step as one line, without secrets. */
+    String printable(String text) {
+        return Printable.line(shell.redaction().apply(text));
     }
 
     /** A sentence that says what the step is for. */
@@ -39,7 +54,7 @@ public final class Step {
         return shell.of(actions);
     }
 
-    /** At least one. */
+    /** Returns the step's actions; never empty. */
     public List<Action> actions() {
         return actions;
     }

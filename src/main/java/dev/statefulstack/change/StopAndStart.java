@@ -71,6 +71,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
                             "make two changes: apply the stack without .stopped(), which sets whenScaled to Retain, and then stop it"));
         }
         Remedy remedy = Remedy.steps()
+                .partOf(ProcedureKind.STOP)
                 .then(List.of(Actions.gone(before, before.pods())))
                 .withDowntime("all pods stop, until you " + (isDeclared ? "remove .stopped()" : "scale it up again"));
         List<String> lines = new ArrayList<>();
@@ -102,7 +103,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     ScaleContract start() {
         Workload after = set.after();
-        Remedy remedy = Remedy.steps().then(Actions.rolled(after));
+        Remedy remedy = Remedy.steps().partOf(ProcedureKind.START).then(Actions.rolled(after));
         if (!set.before().hasPersistentVolumes()) {
             return new ScaleContract(Effect.IN_PLACE, STARTED, "", remedy);
         }

@@ -61,8 +61,11 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
                 deployments.add(new Workload(before));
             }
         }
-        remedy.justBefore("Wait for the running Jobs of the CronJobs, such as a backup.", runs);
-        remedy.justBefore("Stop the Deployments, which are clients of the servers.", stopDeployments(deployments));
+        remedy.justBefore("await-cronjobs", "Wait for the running Jobs of the CronJobs, such as a backup.", runs);
+        remedy.justBefore(
+                "stop-clients",
+                "Stop the Deployments, which are clients of the servers.",
+                stopDeployments(deployments));
         List<Action> preparation = new ArrayList<>();
         TreeMap<Integer, List<StatefulSetPair>> turns = new TreeMap<>();
         for (StatefulSetPair set : sets) {
@@ -71,10 +74,13 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
             int turn = 2 * clientLevels(stack(set), sets, new HashSet<>()) + (shutdown.isEarly() ? 0 : 1);
             turns.computeIfAbsent(turn, key -> new ArrayList<>()).add(set);
         }
-        remedy.justBefore("Prepare the servers for the stop.", preparation);
+        remedy.justBefore("prepare-stop", "Prepare the servers for the stop.", preparation);
         // The manifests stop the last ones.
         for (List<StatefulSetPair> turn : turns.headMap(turns.lastKey()).values()) {
-            remedy.justBefore("Stop " + names(turn) + " before the other servers.", stopServers(turn));
+            remedy.justBefore(
+                    "stop-servers:" + turn.get(0).after().name(),
+                    "Stop " + names(turn) + " before the other servers.",
+                    stopServers(turn));
         }
     }
 
@@ -146,7 +152,8 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
         servers.forEach(
                 set -> actions.add(Actions.scale(set.before(), set.after().replicas())));
         servers.forEach(set -> actions.addAll(Actions.rolled(set.after())));
-        remedy.justBefore("Start " + names(servers) + " before the clients, CronJobs and alerts.", actions);
+        remedy.justBefore(
+                "start-servers", "Start " + names(servers) + " before the clients, CronJobs and alerts.", actions);
     }
 
     private static boolean onlyStarts(StatefulSetPair set) {

@@ -103,13 +103,15 @@ final class StorageChange {
                 spot,
                 Counts.of(after.replicas(), "member") + " move to new volumes, one at a time",
                 Remedy.steps()
+                        .partOf(ProcedureKind.VOLUME_MOVE)
                         .first(
+                                "check-volumes",
                                 "Check that the StorageClass exists, that the data fits, and that it is replicated.",
                                 List.of(Actions.of(after, new Operation.CheckVolumes(after))))
                         .after(
+                                "move-volumes:" + after.name(),
                                 "One at a time, delete " + ScaleChange.shown(claims)
                                         + ", and rebuild each member from the others.",
-                                List.of(Actions.of(after, new Operation.MoveVolumes(after))
-                                        .deletingData())));
+                                List.of(Actions.of(after, new Operation.MoveVolumes(after)))));
     }
 }

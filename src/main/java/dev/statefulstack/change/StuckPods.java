@@ -3,6 +3,9 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -80,6 +83,7 @@ public final class StuckPods {
                         ? Remedy.steps().then(commands)
                         : Remedy.steps()
                                 .after(
+                                        "delete-stuck-pods:" + pair.name(),
                                         "Delete the pods that block the rollout of " + pair.document()
                                                 + ". Their PVCs stay.",
                                         commands));
@@ -101,20 +105,18 @@ public final class StuckPods {
     }
 
     private Action delete(List<Document> stuck, List<String> names) {
-        List<String> words = new ArrayList<>(List.of("delete", "pod"));
+        Selection selected = Selection.named(ResourceType.POD, names);
         if (stored.isParallel() && getsNewTemplate) {
             // The controller may be faster: the revisions spare the pods that it has replaced by then.
             List<String> revisions =
                     stuck.stream().map(StuckPods::revision).distinct().toList();
-            words.add("-l");
-            words.add(Documents.POD_NAME + " in (" + String.join(",", names) + ")," + REVISION + " in ("
-                    + String.join(",", revisions) + ")");
-        } else {
-            words.addAll(names);
+            selected = Selection.matching(
+                    Documents.POD_NAME + " in (" + String.join(",", names) + ")," + REVISION + " in ("
+                            + String.join(",", revisions) + ")",
+                    ResourceType.POD);
         }
         // kubectl can miss the deletion of a pod that is recreated at once, and then waits forever.
-        words.add("--wait=false");
-        return Actions.call(stored.document(), words.toArray(String[]::new));
+        return Actions.delete(stored.document(), selected, Flag.NO_WAIT);
     }
 
     private boolean isUpdated(Document pod) {

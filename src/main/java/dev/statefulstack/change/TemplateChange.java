@@ -42,6 +42,7 @@ final class TemplateChange {
                     fields(differences),
                     RequiredSecrets.check(set.pair(), rotations)
                             .after(
+                                    "replace-pods:" + after.name(),
                                     "Replace the pods of " + after.document() + " when you are ready.",
                                     Actions.replace(after, rollout.pods())));
             return;

@@ -87,6 +87,7 @@ final class UnknownSystem {
                     versions,
                     Remedy.steps()
                             .before(
+                                    "read-release-notes",
                                     "Read the release notes for " + versions
                                             + ": does the new version read the data of the"
                                             + " old one, or must you convert it first? Can both versions run side"
@@ -117,6 +118,7 @@ final class UnknownSystem {
                 "",
                 Remedy.steps()
                         .before(
+                                "read-about-joining:" + set.after().name(),
                                 "Read how new members join " + set.after().name()
                                         + ": do they discover the others automatically,"
                                         + " how do they get their data, and can clients reach "
@@ -147,6 +149,7 @@ final class UnknownSystem {
                 what,
                 Remedy.steps()
                         .before(
+                                "read-about-membership:" + set.after().name(),
                                 "Read how " + set.after().name()
                                         + " changes its membership: does it read the list again, and"
                                         + " must you run a command first?",

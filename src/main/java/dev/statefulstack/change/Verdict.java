@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What Kubernetes will do with one difference.
@@ -39,6 +40,16 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
         return rule.canBeSilenced()
                 ? Nodes.text(document.root(), "metadata", "annotations", Document.ALLOW + id())
                 : "";
+    }
+
+    /** Returns the procedure that its steps belong to; empty for a plain change, and for a refusal. */
+    public Optional<ProcedureKind> procedure() {
+        return remedy.procedure();
+    }
+
+    /** Returns the {@link Document#stackId} of its object. */
+    String stackId() {
+        return spot.object().document().stackId();
     }
 
     /** Whether it is about a removed object that a step deletes. */

@@ -3,6 +3,9 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -111,11 +114,14 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
         return Remedy.steps()
                 .replace(
                         after + " is deleted without its pods, and created again.",
-                        List.of(Actions.delete(after, "--cascade=orphan")))
+                        List.of(Actions.delete(after, Flag.ORPHAN)))
                 .then(List.of(Actions.rolled(after)))
                 .after(
+                        "delete-old-pods:" + after.name(),
                         "Delete the old pods of " + after + ".",
-                        List.of(Actions.call(after, "delete", "replicaset,pod", "-l", labels.toString())));
+                        List.of(Actions.delete(
+                                after,
+                                Selection.matching(labels.toString(), ResourceType.REPLICA_SET, ResourceType.POD))));
     }
 
     private void rolls() {

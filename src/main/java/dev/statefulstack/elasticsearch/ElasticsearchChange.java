@@ -3,6 +3,7 @@ package dev.statefulstack.elasticsearch;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
+import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
@@ -324,6 +325,7 @@ public final class ElasticsearchChange implements SystemComparison {
             Remedy remedy = Remedy.steps().stopFirst(set);
             if (!before.isHttps() && after.isHttps() && !set.leadsToPhase()) {
                 remedy.before(
+                        "prepare-clients",
                         "Prepare the clients: after this change, they need https"
                                 + (before.requiresAuthentication() ? "." : " and a password."),
                         List.of());
@@ -382,7 +384,9 @@ public final class ElasticsearchChange implements SystemComparison {
                     set.image(after.text("name"), before, after),
                     after.product().name() + " " + was + " -> " + is,
                     Remedy.steps()
+                            .partOf(ProcedureKind.UPGRADE)
                             .before(
+                                    "snapshot",
                                     "Take a snapshot: it is the only way to roll back to " + was.major()
                                             + ". Reindex or delete indices that " + older(was) + " created"
                                             + (after.isOpenSearch()

@@ -60,21 +60,25 @@ final class Scaling {
                 : "";
         if (server.isData()) {
             remedy.before(
+                    "relocate-shards:" + set.after().name(),
                     "Relocate the shards from " + removed + ", and continue when the allocation shows none left there."
                             + password,
                     List.of(
                             curl(server, "PUT", "_cluster/settings", allocation("\"" + removed + "\"")),
                             curl(server, "GET", "_cat/allocation?v", "").repeatedWhile(withShards(set.removedPods()))));
             remedy.after(
+                    "clear-allocation-filter",
                     "Remove the shard allocation filter.",
                     List.of(curl(server, "PUT", "_cluster/settings", allocation("null"))));
         }
         if (server.isMasterEligible()) {
             remedy.before(
+                    "exclude-voters:" + set.after().name(),
                     "Exclude " + removed + " from the voting configuration." + password,
                     List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "")
                             .disrupting()));
             remedy.after(
+                    "clear-voting-exclusions",
                     "Clear the voting exclusions after the pods have terminated.",
                     List.of(curl(server, "DELETE", "_cluster/voting_config_exclusions", "")));
         }

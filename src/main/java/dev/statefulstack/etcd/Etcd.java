@@ -35,7 +35,7 @@ public final class Etcd {
 
     /** The image has neither a shell nor tar, so a snapshot file could not be copied out of the pod. */
     private static final String SNAPSHOT =
-            Remedy.BACK_UP + " run etcdctl snapshot save on your machine, through kubectl port-forward."
+            "Back up the cluster: run etcdctl snapshot save on your machine, through kubectl port-forward."
                     + " You need the snapshot to roll back if the change fails.";
 
     /**
@@ -137,6 +137,7 @@ public final class Etcd {
         String added = set.addedPods().get(0);
         return Remedy.steps()
                 .before(
+                        "add-member",
                         "Add " + added + " to the cluster with etcdctl member add.",
                         addition(set.before(), now, set.before().firstPod(), added));
     }
@@ -175,6 +176,7 @@ public final class Etcd {
         String removed = set.removedPods().get(0);
         return Remedy.steps()
                 .before(
+                        "remove-member",
                         "Remove " + removed + " from the cluster with etcdctl member remove.",
                         List.of(removal(set.before(), now, set.before().firstPod(), removed)))
                 .withoutVolumes(set);
@@ -187,8 +189,9 @@ public final class Etcd {
         return version == null
                 ? Remedy.steps()
                 : Remedy.steps()
-                        .before(SNAPSHOT, List.of())
+                        .before(Remedy.MANUAL_BACKUP, SNAPSHOT, List.of())
                         .before(
+                                "enable-downgrade",
                                 "Enable the downgrade. etcd supports one minor version at a time, from 3.6 on.",
                                 List.of(Actions.of(
                                                 set.before(),
@@ -200,6 +203,7 @@ public final class Etcd {
                                                         series(version)))
                                         .doneIf("downgrade job in progress")))
                         .before(
+                                "await-storage-version",
                                 "Wait until STORAGE VERSION shows the older version for all members.",
                                 List.of(Actions.of(
                                                 set.before(),

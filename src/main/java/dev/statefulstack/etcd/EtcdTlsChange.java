@@ -35,6 +35,7 @@ final class EtcdTlsChange {
                         isTlsOnly(now) ? "http -> https" : "https -> http",
                         Remedy.steps()
                                 .after(
+                                        "switch-clients",
                                         "Change the protocol of all clients. They are unavailable from the last member's"
                                                 + " restart until then.",
                                         List.of()));

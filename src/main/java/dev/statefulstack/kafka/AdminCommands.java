@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.change.Remedy;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.function.BiConsumer;
 
 /**
  * Builds the commands that run Kafka's CLI tools in a broker's pod. They connect to the inter-broker listener with the broker's
@@ -181,7 +181,7 @@ final class AdminCommands {
     }
 
     /** The steps that reassign all partitions to these brokers. {@code add} schedules each before or after the apply. */
-    void reassign(String ids, BiConsumer<String, List<Action>> add) {
+    void reassign(String ids, Remedy.StepAdder add) {
         Action topics = shell(line("kafka-topics", "--list") + " > /tmp/topics.txt"
                 + " && sed \"s/.*/{\\\"topic\\\":\\\"&\\\"}/\" /tmp/topics.txt | paste -sd, -"
                 + " | sed \"s/.*/{\\\"version\\\":1,\\\"topics\\\":[&]}/\" > /tmp/topics.json");
@@ -194,13 +194,16 @@ final class AdminCommands {
                 "--generate");
         Action plan = shell(generate + " > /tmp/plan.txt && tail -n 1 /tmp/plan.txt | tee /tmp/moves.json");
         add.accept(
+                "generate-reassignment",
                 "Generate a partition reassignment to brokers " + ids + ", and review it." + manualLoginHint(),
                 loggedIn(List.of(topics, plan)));
         add.accept(
+                "execute-reassignment",
                 "Execute the reassignment.",
                 List.of(move("--execute", "--throttle", Long.toString(Console.DEFAULT_THROTTLE))
                         .repeatedWhile("existing partition assignment")));
         add.accept(
+                "verify-reassignment",
                 "Repeat this until all reassignments are completed. It also removes replication throttles.",
                 List.of(move("--verify").repeatedWhile("still in progress").failedIf(" rather than ")));
     }

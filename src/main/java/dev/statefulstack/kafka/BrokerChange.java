@@ -2,6 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
+import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
@@ -21,7 +22,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.function.BiConsumer;
 
 /** Plans adding brokers to a running cluster, and decommissioning them. Kafka does not move existing partitions by itself. */
 final class BrokerChange {
@@ -47,8 +47,8 @@ final class BrokerChange {
 
     /** The steps that reassign existing partitions, so that the new brokers get some. */
     private static Remedy rebalance(Server server, Versions versions) {
-        Remedy remedy = Remedy.steps().then(Actions.rolled(server.set()));
-        reassign(server, versions, versions.after(), List.of(), remedy::after);
+        Remedy remedy = Remedy.steps().partOf(ProcedureKind.SCALE_UP).then(Actions.rolled(server.set()));
+        reassign(server, versions, versions.after(), "spread-partitions", List.of(), remedy::after);
         return remedy;
     }
 
@@ -57,13 +57,15 @@ final class BrokerChange {
             Server server,
             Versions versions,
             Documents running,
+            String key,
             List<String> leaving,
-            BiConsumer<String, List<Action>> add) {
+            Remedy.StepAdder add) {
         List<Server> brokers = brokersOfCluster(server, running);
         if (areOfStack(brokers, versions)
                 && brokers.stream()
                         .anyMatch(each -> !leaving.containsAll(each.set().pods()))) {
             add.accept(
+                    key,
                     leaving.isEmpty()
                             ? "Spread the partitions over all brokers, in throttled batches."
                             : "Move the partitions off " + String.join(", ", leaving) + ", in throttled batches.",
@@ -101,7 +103,13 @@ final class BrokerChange {
     private static Remedy decommission(
             Remedy remedy, Server leaving, List<String> pods, Server staying, Versions versions) {
         AdminCommands tools = new AdminCommands(staying);
-        reassign(staying, versions, versions.before(), pods, remedy::before);
+        reassign(
+                staying,
+                versions,
+                versions.before(),
+                "drain-brokers:" + leaving.set().name(),
+                pods,
+                remedy::before);
         List<Action> unregister = new ArrayList<>();
         for (String pod : pods) {
             unregister.add(tools.call("kafka-cluster", "--id", Integer.toString(leaving.idOfPod(pod)))
@@ -109,7 +117,8 @@ final class BrokerChange {
         }
         List<Action> commands = new ArrayList<>(List.of(Actions.gone(leaving.set(), pods)));
         commands.addAll(tools.loggedIn(unregister));
-        return remedy.after("Unregister the removed brokers." + tools.manualLoginHint(), commands);
+        return remedy.partOf(ProcedureKind.SCALE_DOWN)
+                .after("unregister-brokers", "Unregister the removed brokers." + tools.manualLoginHint(), commands);
     }
 
     /** The highest configured replication factor. */

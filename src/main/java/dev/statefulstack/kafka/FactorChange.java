@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.Verdicts;
@@ -95,9 +96,10 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
         List<String> leaving = new ArrayList<>();
         former.forEach(each -> leaving.addAll(each.set().pods()));
         brokers.forEach(each -> leaving.removeAll(each.set().pods()));
-        Remedy remedy = Remedy.steps();
+        Remedy remedy = Remedy.steps().partOf(ProcedureKind.REPLICATION_FACTOR);
         if (!early.isEmpty()) {
             remedy.before(
+                    "add-replicas",
                     "Add replicas to the topics, in throttled batches.",
                     List.of(Reassignment.action(former, leaving, early)));
         }
@@ -108,7 +110,10 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
                             && job.name().startsWith(spot.object().name() + "-"))
                     .forEach(job -> actions.add(Actions.completed(job)));
             actions.add(Reassignment.action(brokers, List.of(), late));
-            remedy.after("Change the replication factors when the Job has applied the topics' settings.", actions);
+            remedy.after(
+                    "change-factors",
+                    "Change the replication factors when the Job has applied the topics' settings.",
+                    actions);
         }
         return remedy;
     }

@@ -3,6 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
+import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
@@ -316,6 +317,7 @@ public final class KafkaChange implements SystemComparison {
             Remedy remedy = Remedy.steps();
             if (clients) {
                 remedy.before(
+                        "prepare-clients",
                         "Prepare the clients: the protocol changes for all of them at once. To migrate them one by one, add another"
                                 + " listener before this change"
                                 + (set.after().document().isGenerated() ? " (.listener(name, port))" : "")
@@ -352,7 +354,9 @@ public final class KafkaChange implements SystemComparison {
                     set.image(KafkaPlanner.CONTAINER, before, after),
                     "Kafka " + was + " -> " + is,
                     Remedy.steps()
+                            .partOf(ProcedureKind.UPGRADE)
                             .after(
+                                    "finalize-upgrade",
                                     "When every node runs Kafka " + release
                                             + " and the cluster is healthy, finalize the upgrade to enable the new"
                                             + " features. You cannot roll back to " + was + " afterwards."

@@ -80,6 +80,7 @@ final class RemovedUsers {
                 "removed from the manifests, but still in the Kafka cluster: " + String.join(", ", users),
                 Remedy.steps()
                         .after(
+                                "delete-users",
                                 "Delete the removed SCRAM users when no client needs them. Their ACLs stay."
                                         + tools.manualLoginHint(),
                                 tools.loggedIn(commands)));

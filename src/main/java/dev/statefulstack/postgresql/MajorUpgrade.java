@@ -1,6 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.StatefulSetPair;
@@ -9,19 +10,20 @@ import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.FieldValue;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.StringJoiner;
 
 /**
  * The steps from one major version to a later one: {@code pg_upgrade --link} on the first member, and new copies for the others. They run
@@ -121,29 +123,45 @@ final class MajorUpgrade {
 
     private Remedy steps() {
         Remedy remedy = Remedy.steps()
+                .partOf(ProcedureKind.UPGRADE)
                 .first(
+                        "upgrade-rehearse",
                         "Rehearse the upgrade of " + name + " on a copy of its schema.",
                         List.of(hasFreeSpace(), jobs.rehearsal()))
-                .before(Remedy.BACK_UP + " dump the databases of " + name + ", which has no .backup.", List.of())
+                .before(
+                        Remedy.MANUAL_BACKUP,
+                        "Back up the cluster: dump the databases of " + name + ", which has no .backup.",
+                        List.of())
                 .withDowntime("about a minute plus the time of pg_upgrade, which the rehearsal prints"
                         + (isSynchronous() ? "; writes also wait until a replica has copied the data" : ""));
-        remedy.justBefore("Switch over to " + set.firstPod() + ", and stop " + name + ". The downtime begins.", stop());
         remedy.justBefore(
+                "upgrade-stop",
+                "Switch over to " + set.firstPod() + ", and stop " + name + ". The downtime begins.",
+                stop());
+        remedy.justBefore(
+                "upgrade-link",
                 "Run pg_upgrade for " + name + ". The old manifests still roll back.",
                 List.of(jobs.onVolume("upgrade")));
-        remedy.justBefore("Start PostgreSQL " + major + " on the data of " + name + " for the first time.", cutOver());
         remedy.justBefore(
+                "upgrade-cut-over",
+                "Start PostgreSQL " + major + " on the data of " + name + " for the first time.",
+                cutOver());
+        remedy.justBefore(
+                "upgrade-start",
                 "Start " + name + (replicas.isEmpty() ? "" : " without " + replicas.get(0)) + ". The downtime ends.",
                 start());
-        remedy.justBefore("Refresh the statistics of " + name + ".", refresh());
-        remedy.justBefore("Take the first backup of " + name + " with PostgreSQL " + major + ".", backUp());
+        remedy.justBefore("upgrade-analyze", "Refresh the statistics of " + name + ".", refresh());
+        remedy.justBefore(
+                "upgrade-backup", "Take the first backup of " + name + " with PostgreSQL " + major + ".", backUp());
         for (String last : replicas.stream().limit(1).toList()) {
             remedy.justBefore(
+                    "upgrade-delete-last-volume",
                     "Delete the last old volume of " + name + ", now that the new backup has its data.",
                     List.of(deleteVolume(last)));
         }
         // These can fail for good, which must not hold back the backup or the last member.
         return remedy.after(
+                "upgrade-extensions",
                 "Check the collations of " + name + ", and update its extensions.",
                 List.of(exec("bash", Patroni.FOLDER + "collations.sh"), atPrimary("bash", "-c", UPDATE_EXTENSIONS)));
     }
@@ -186,27 +204,27 @@ final class MajorUpgrade {
     private List<Action> cutOver() {
         List<Action> actions = new ArrayList<>(List.of(jobs.onVolume("start").endingRollback()));
         if (now.variable(Patroni.ETCD) == null) {
-            actions.add(Actions.call(set.document(), "delete", "configmap", "-l", PatroniChange.selector(now)));
+            actions.add(Actions.delete(
+                    set.document(), Selection.matching(PatroniChange.selector(now), ResourceType.CONFIG_MAP)));
         }
         replicas.stream().skip(1).forEach(pod -> actions.add(deleteVolume(pod)));
         return actions;
     }
 
     private List<Action> start() {
-        StringJoiner patch = new StringJoiner(",", "[", "]");
+        List<FieldValue> images = new ArrayList<>();
         for (String list : List.of("initContainers", "containers")) {
             List<MapNode> containers = Nodes.maps(set.template(), "spec", list);
             List<MapNode> former = Nodes.maps(pair.before().template(), "spec", list);
             for (int i = 0; i < former.size(); i++) {
                 String image = Nodes.text(Nodes.named(containers, Nodes.text(former.get(i), "name")), "image");
                 if (!image.isEmpty() && !image.equals(Nodes.text(former.get(i), "image"))) {
-                    patch.add("{\"op\":\"replace\",\"path\":\"/spec/template/spec/" + list + "/" + i
-                            + "/image\",\"value\":" + Json.write(image).strip() + "}");
+                    images.add(FieldValue.of(image, "spec", "template", "spec", list, Integer.toString(i), "image"));
                 }
             }
         }
         return List.of(
-                Actions.call(set.document(), "patch", "statefulset", set.name(), "--type=json", "-p", patch.toString()),
+                Actions.jsonPatch(set.document(), images),
                 Actions.scale(set, Math.max(1, replicas.size())),
                 Actions.rolled(set.document()));
     }
@@ -234,7 +252,7 @@ final class MajorUpgrade {
     }
 
     private Action deleteVolume(String pod) {
-        return Actions.call(set.document(), "delete", "pvc", jobs.claim(pod)).deletingData();
+        return Actions.deleteClaim(set, jobs.claim(pod));
     }
 
     private Action atPrimary(String... program) {

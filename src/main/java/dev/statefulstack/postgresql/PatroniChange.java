@@ -10,6 +10,8 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -184,6 +186,7 @@ final class PatroniChange {
                                 "its user " + Pooler.USER + " can still log in",
                                 Remedy.steps()
                                         .after(
+                                                "disable-pooler-user",
                                                 "Disable the user of the removed pooler.",
                                                 sql(
                                                         server,
@@ -195,13 +198,14 @@ final class PatroniChange {
 
     private void takeOver(Server now) {
         Remedy steps = Remedy.steps()
-                .before("Stop the applications that write.", List.of())
+                .before("stop-writers", "Stop the applications that write.", List.of())
                 .stopFirst(set);
         add(
                 Effect.AT_RISK,
                 DCS_CHANGED,
                 "the stack's Patroni takes over the servers",
                 steps.after(
+                        "reindex",
                         "Rebuild the indexes of databases whose collations have another version in the new image. Then start the applications.",
                         List.of(Actions.exec(
                                 set.after(),
@@ -244,9 +248,11 @@ final class PatroniChange {
                                 + restart,
                         Remedy.steps()
                                 .after(
+                                        "restart-for-etcd",
                                         "Restart all members when the new etcd is ready.",
-                                        List.of(Actions.call(
-                                                set.after().document(), "delete", "pod", "-l", selector(server)))));
+                                        List.of(Actions.delete(
+                                                set.after().document(),
+                                                Selection.matching(selector(server), ResourceType.POD)))));
             }
         }
     }
@@ -278,6 +284,7 @@ final class PatroniChange {
                         "the database " + name + " is not dropped, and " + owner + " can still log in",
                         Remedy.steps()
                                 .after(
+                                        "retire-database:" + name,
                                         isInUse
                                                 ? "Keep the database " + name + ": a grant names it. Disable " + owner
                                                         + " with ALTER ROLE ... NOLOGIN, once no application uses it."
@@ -291,6 +298,7 @@ final class PatroniChange {
                         "the database " + name + " still belongs to " + owner,
                         Remedy.steps()
                                 .after(
+                                        "change-owner:" + next,
                                         "Change the database's owner to " + next + ". Its tables keep their owners.",
                                         sql(server, "ALTER DATABASE " + quoted(name) + " OWNER TO " + quoted(next))));
             }
@@ -316,6 +324,7 @@ final class PatroniChange {
                 what,
                 Remedy.steps()
                         .before(
+                                "hand-over-user:" + owner,
                                 "Hand the user " + owner
                                         + " and its database over to the login. Its former password stops working.",
                                 sql(
@@ -348,6 +357,7 @@ final class PatroniChange {
                             : "clients that need TLS are refused from now on",
                     Remedy.steps()
                             .before(
+                                    "prepare-clients",
                                     "Configure all clients with sslmode=prefer, which works before and after the change.",
                                     List.of()));
         }
@@ -390,6 +400,7 @@ final class PatroniChange {
                 String.join(" and ", lowered) + (lowered.size() == 1 ? " is lowered" : " are lowered"),
                 Remedy.steps()
                         .after(
+                                "restart-postgresql",
                                 "Restart PostgreSQL on the primary, and then on the standbys once they have received the new value.",
                                 commands));
     }
@@ -441,6 +452,7 @@ final class PatroniChange {
                         "Patroni does not read the bootstrap section again",
                         Remedy.steps()
                                 .after(
+                                        "edit-dcs",
                                         "Apply the changes in bootstrap.dcs with patronictl edit-config in one of the pods, unless a Job does that.",
                                         List.of()));
             }
@@ -464,6 +476,7 @@ final class PatroniChange {
         String pod = kept.get(kept.size() - 1);
         return Remedy.steps()
                 .before(
+                        "switch-over",
                         "If the primary is among the members to be removed, switch over to " + pod
                                 + " with patronictl switchover.",
                         server == null ? List.of() : List.of(keepPrimaryAmong(server, kept)))

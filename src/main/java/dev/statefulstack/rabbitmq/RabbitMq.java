@@ -169,6 +169,7 @@ public final class RabbitMq {
         return Remedy.steps()
                 .then(Actions.rolled(set.after()))
                 .after(
+                        "grow-queues",
                         "Add a replica of each quorum queue to the new nodes: existing queues stay on the old ones.",
                         commands);
     }
@@ -206,6 +207,7 @@ public final class RabbitMq {
         boolean isOld = version != null && !version.isAtLeast(Version.of(3, 13, 0));
         return Remedy.steps()
                 .before(
+                        "remove-nodes",
                         "Remove the nodes from the cluster. Classic queues on them are lost, so drain those queues first."
                                 + (isOld
                                         ? " This version does not remove their stream replicas, so first delete each with"
@@ -230,6 +232,7 @@ public final class RabbitMq {
         if (was.major() < 4 && is.major() >= 4) {
             // Source: rabbitmq/rabbitmq-server release-notes/4.0.1.md.
             steps.before(
+                    "check-khepri",
                     "Check whether 3.13 stores its metadata in Khepri. If khepri_db is enabled, stop here: 4.x cannot read the"
                             + " data. Create a new cluster, and migrate the messages to it.",
                     run(
@@ -241,11 +244,13 @@ public final class RabbitMq {
                             "name",
                             "state"));
             steps.before(
+                    "replace-mirrored-queues",
                     "Replace classic mirrored queues, which have a policy with ha-mode, with quorum queues: 4.0 removes mirroring,"
                             + " and keeps one copy of each.",
                     List.of());
         }
         return steps.before(
+                "enable-feature-flags",
                 "Enable all feature flags: a newer version does not start without those of older ones.",
                 run(set, set.before().firstPod(), Action::endingRollback, "rabbitmqctl", "enable_feature_flag", "all"));
     }

@@ -120,6 +120,7 @@ public final class ZooKeeper {
         if (was > 1 && (now.mayBeSetElsewhere(EXTRA) || now.env(EXTRA).contains("reconfigEnabled=true"))) {
             return Remedy.steps()
                     .before(
+                            "reconfigure-ensemble",
                             "Change the ensemble with reconfig in zkCli.sh. The dynamicConfigFile must be on the PVC.",
                             List.of());
         }
@@ -136,6 +137,7 @@ public final class ZooKeeper {
             // Tested on ZooKeeper 3.9.7: two of three kept the old server list, and the other two never joined them.
             return Remedy.steps()
                     .before(
+                            "expect-downtime",
                             "Expect downtime. " + is + " servers need a larger quorum than " + was
                                     + ", so in a rolling update those with the new server list can wait forever.",
                             List.of(Actions.notice()))
@@ -147,11 +149,12 @@ public final class ZooKeeper {
     /** Source: apache/zookeeper FileTxnSnapLog.restore, since 3.5. */
     private static Remedy upgrade(StatefulSetPair set) {
         Version was = SPEC.version(set.before());
-        Remedy steps =
-                Remedy.steps().before("Upgrade one minor version at a time, to its latest patch release.", List.of());
+        Remedy steps = Remedy.steps()
+                .before("upgrade-path", "Upgrade one minor version at a time, to its latest patch release.", List.of());
         return was == null || was.isAtLeast(Version.of(3, 5, 0))
                 ? steps
                 : steps.before(
+                        "check-snapshots",
                         "Check that each server has a file snapshot.* in its version-2 directory: newer versions do not start without one."
                                 + " If there is none, start the new version once with"
                                 + " JVMFLAGS=-Dzookeeper.snapshot.trust.empty=true.",

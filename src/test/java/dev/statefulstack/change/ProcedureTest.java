@@ -232,7 +232,7 @@ class ProcedureTest {
         assertThat(inWaves.text()).contains("sets-roll-together");
         assertThat(inWaves.appliedBy(ARGO_CD).has(Effect.FAILING)).isFalse();
         assertThat(inWaves.appliedBy(ARGO_CD).steps())
-                .containsExactly(new Step("Merge the change: Argo CD applies the manifests.", List.of()));
+                .containsExactly(new Step("merge", "Merge the change: Argo CD applies the manifests.", List.of()));
         assertThat(inWaves.appliedBy(new Applier(Applier.Tool.FLUX, false)).text())
                 .contains("fix: put each StatefulSet in a separate Flux Kustomization with wait: true, and chain");
     }

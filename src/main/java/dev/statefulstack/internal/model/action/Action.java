@@ -34,7 +34,7 @@ public final class Action {
 
     private final Operation operation;
     private final @Nullable Document target;
-    private Impact impact = Impact.NONE;
+    private Impact impact;
     private boolean isManual;
     private boolean needsPrevious;
     private boolean beginsDowntime;
@@ -46,6 +46,7 @@ public final class Action {
     public Action(Operation operation, @Nullable Document target) {
         this.operation = operation;
         this.target = target;
+        impact = operation.impact();
     }
 
     private Action with(Operation other, Consumer<Action> change) {
@@ -128,6 +129,13 @@ public final class Action {
 
     public Impact impact() {
         return impact;
+    }
+
+    /** Returns the RBAC permissions that {@code apply} needs for it; none if a person runs it. */
+    public List<Permission> permissions() {
+        return isManual
+                ? List.of()
+                : operation.permissions(namespace()).stream().distinct().toList();
     }
 
     public boolean isManual() {

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.model.action;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Names;
@@ -8,7 +9,6 @@ import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 
 /** The actions from which systems build their steps. */
@@ -20,21 +20,7 @@ public final class Actions {
     /** Stands for the current time in an argument of a call that is only printed. */
     public static final String NOW = "<now>";
 
-    /** Kinds whose deletion takes stored data with it. */
-    private static final List<String> WITH_DATA =
-            List.of("PersistentVolumeClaim", "PersistentVolume", "Namespace", "CustomResourceDefinition");
-
     private Actions() {}
-
-    /** A kubectl call in the namespace of the object. */
-    public static Action call(Document target, String... arguments) {
-        return new Action(new Operation.Call(List.of(arguments)), target);
-    }
-
-    /** A kubectl call that blocks until a condition holds. */
-    public static Action await(Document target, String... arguments) {
-        return new Action(new Operation.Wait(List.of(arguments), false), target);
-    }
 
     /** Runs a program in a container of a running pod. */
     public static Action exec(Workload set, String pod, String container, String... program) {
@@ -63,15 +49,36 @@ public final class Actions {
         return new Action(new Operation.Apply(file, selector, documents), null);
     }
 
-    public static Action delete(Document document, String... options) {
-        List<String> arguments = concat(List.of("delete", kind(document), document.name()), List.of(options));
-        Action delete = new Action(new Operation.Call(arguments), document);
-        return WITH_DATA.contains(document.kind()) ? delete.deletingData() : delete;
+    public static Action delete(Document document, Flag... flags) {
+        return delete(document, Selection.of(document), flags);
+    }
+
+    /** Deletes objects that belong to the owner, such as its pods. */
+    public static Action delete(Document owner, Selection objects, Flag... flags) {
+        return new Action(new Write.Delete(objects, List.of(flags)), owner);
+    }
+
+    public static Action deleteClaim(Workload set, String claim, Flag... flags) {
+        return delete(set.document(), Selection.named(ResourceType.PVC, claim), flags);
+    }
+
+    public static Action patch(Document document, FieldValue field) {
+        return patch(document, Selection.of(document), field);
+    }
+
+    /** Patches objects that belong to the owner, such as its PVCs. */
+    public static Action patch(Document owner, Selection objects, FieldValue field) {
+        return new Action(new Write.Patch(objects, List.of(field), false), owner);
+    }
+
+    /** Replaces existing fields, which may be in lists. */
+    public static Action jsonPatch(Document document, List<FieldValue> fields) {
+        return new Action(new Write.Patch(Selection.of(document), List.copyOf(fields), true), document);
     }
 
     /** Waits until the rollout is over. */
     public static Action rolled(Document document) {
-        return await(document, "rollout", "status", kind(document) + "/" + document.name());
+        return new Action(new Wait.RolledOut(Selection.of(document)), document);
     }
 
     /** Waits until the rollout is over; nothing for the strategy OnDelete, for which kubectl refuses to wait. */
@@ -81,28 +88,21 @@ public final class Actions {
 
     /** Waits until the pods are deleted. */
     public static Action gone(Workload set, List<String> pods) {
-        List<String> arguments = new ArrayList<>(List.of("wait", "--for=delete", "--timeout=15m"));
-        pods.forEach(pod -> arguments.add("pod/" + pod));
-        return of(set, new Operation.Wait(arguments, false));
+        return of(set, new Wait.Deleted(Selection.named(ResourceType.POD, pods)));
     }
 
     public static Action restart(Document document) {
-        return call(document, "rollout", "restart", kind(document) + "/" + document.name())
-                .disrupting()
+        return new Action(new Write.RolloutRestart(Selection.of(document)), document)
                 // kubectl refuses a second restart within the same second.
                 .doneIf("restart has already been triggered");
     }
 
     public static Action scale(Workload workload, int replicas) {
-        return call(
-                workload.document(),
-                "scale",
-                kind(workload.document()) + "/" + workload.name(),
-                "--replicas=" + replicas);
+        return of(workload, new Write.Scale(Selection.of(workload.document()), replicas));
     }
 
     public static Action deletePod(Workload set, String pod) {
-        return call(set.document(), "delete", "pod", pod).disrupting();
+        return of(set, new Write.DeletePod(pod));
     }
 
     /** Replaces pods one by one, and waits for each. */
@@ -110,9 +110,7 @@ public final class Actions {
         List<Action> actions = new ArrayList<>();
         for (String pod : pods) {
             actions.add(deletePod(set, pod));
-            actions.add(of(
-                    set,
-                    new Operation.Wait(List.of("wait", "pod/" + pod, "--for=condition=Ready", "--timeout=10m"), true)));
+            actions.add(of(set, new Wait.PodReady(pod)));
         }
         return actions;
     }
@@ -122,13 +120,12 @@ public final class Actions {
         return String.join(" && ", ShellLine.PLAIN.of(actions));
     }
 
-    private static String kind(Document document) {
-        return document.kind().toLowerCase(Locale.ROOT);
-    }
-
-    public static List<String> concat(List<String> first, List<String> second) {
-        List<String> all = new ArrayList<>(first);
-        all.addAll(second);
+    @SafeVarargs
+    public static <T> List<T> concat(List<T>... lists) {
+        List<T> all = new ArrayList<>();
+        for (List<T> list : lists) {
+            all.addAll(list);
+        }
         return all;
     }
 
@@ -143,7 +140,7 @@ public final class Actions {
 
     /** Waits until the Job has completed. */
     public static Action completed(Document job) {
-        return await(job, "wait", "job/" + job.name(), "--for=condition=Complete", "--timeout=15m");
+        return new Action(new Wait.JobComplete(job.name(), false), job);
     }
 
     /** Runs the CronJob once, and waits for the Job. */
@@ -152,10 +149,9 @@ public final class Actions {
         String name = base.substring(0, Math.min(base.length(), Names.LABEL - suffix.length())) + suffix;
         Document job = jobOf(cronJob, name);
         return List.of(
-                delete(job, "--ignore-not-found"),
-                call(job, "create", "job", name, "--from=cronjob/" + base).doneIf("already exists"),
+                delete(job, Flag.IF_PRESENT),
+                new Action(new Write.CreateJob(name, base), job).doneIf("already exists"),
                 // A resumed run creates the Job again if it has vanished.
-                await(job, "wait", "--for=condition=Complete", "--timeout=23h", "job/" + name)
-                        .needingPrevious());
+                new Action(new Wait.JobComplete(name, true), job).needingPrevious());
     }
 }

@@ -10,21 +10,45 @@ import java.util.function.Consumer;
 /** What an {@link Action} does. {@link ShellLine} prints each kind for {@code plan}, and {@code apply} runs it. */
 @Internal
 public sealed interface Operation {
-    /** A kubectl call that changes or reads an object, and returns at once. */
-    record Call(List<String> arguments) implements Operation {
-        public Call {
-            arguments = List.copyOf(arguments);
+    /** Returns what {@code apply} must be allowed to do to run it in a namespace, and to confirm its effect. */
+    List<Permission> permissions(String namespace);
+
+    /** Returns what it always costs. A step can declare more: see {@link Action#disrupting}. */
+    default Action.Impact impact() {
+        return Action.Impact.NONE;
+    }
+
+    /** One kubectl call about objects. */
+    sealed interface Call extends Operation permits Write, Wait, CheckSecrets {
+        Selection objects();
+
+        List<String> arguments();
+    }
+
+    /** Runs a program in a pod of the action's workload. */
+    sealed interface InPod extends Operation {
+        @Override
+        default List<Permission> permissions(String namespace) {
+            return toExec(namespace);
         }
     }
 
-    /**
-     * A kubectl call that blocks until a condition holds: {@code wait} or {@code rollout status}.
-     *
-     * @param isRetried whether the object may not exist yet, which is an error for kubectl
-     */
-    record Wait(List<String> arguments, boolean isRetried) implements Operation {
-        public Wait {
-            arguments = List.copyOf(arguments);
+    /** Fails unless the Secrets exist. With keys, it lists those of the Secret for a person to compare. */
+    record CheckSecrets(List<String> names, List<String> keys) implements Call {
+        @Override
+        public Selection objects() {
+            return Selection.named(ResourceType.SECRET, names);
+        }
+
+        @Override
+        public List<String> arguments() {
+            return Actions.concat(
+                    List.of(keys.isEmpty() ? "get" : "describe"), objects().words());
+        }
+
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return objects().permissions(namespace);
         }
     }
 
@@ -40,6 +64,11 @@ public sealed interface Operation {
                     Actions.concat(List.of("get", "pvc"), claims),
                     List.of("--no-headers", "-o", "custom-columns=:.status.capacity.storage"));
         }
+
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return ResourceType.PVC.permissions(namespace, "get");
+        }
     }
 
     /**
@@ -53,6 +82,14 @@ public sealed interface Operation {
         public Apply {
             documents = List.copyOf(documents);
         }
+
+        @Override
+        public List<Permission> permissions(String namespace) {
+            // An object that exists needs only patch, and a new one only create. The manifests do not show which it is.
+            return documents.stream()
+                    .flatMap(each -> Selection.of(each).permissions(each.namespace(), "create", "patch").stream())
+                    .toList();
+        }
     }
 
     /**
@@ -60,7 +97,7 @@ public sealed interface Operation {
      *
      * @param input lines for its standard input
      */
-    record Exec(String pod, String container, List<String> program, List<String> input) implements Operation {
+    record Exec(String pod, String container, List<String> program, List<String> input) implements InPod {
         public Exec {
             program = List.copyOf(program);
             input = List.copyOf(input);
@@ -84,7 +121,7 @@ public sealed interface Operation {
      * @param row a string that only the wanted row contains
      * @param removesRow whether the program has succeeded only when the row is gone
      */
-    record ExecWithId(Exec command, Exec list, String row, boolean removesRow) implements Operation {
+    record ExecWithId(Exec command, Exec list, String row, boolean removesRow) implements InPod {
         public ExecWithId(Exec command, Exec list, String row) {
             this(command, list, row, true);
         }
@@ -98,54 +135,145 @@ public sealed interface Operation {
      *
      * @param format the line for the standard input, with {@code %s} for the value
      */
-    record ExecWithSecret(Exec exec, String format, SecretKey value) implements Operation {}
+    record ExecWithSecret(Exec exec, String format, SecretKey value) implements InPod {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return Actions.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
+        }
+    }
 
     /** Waits until a program prints a Secret's value, such as the file that the kubelet updates. */
-    record AwaitValue(Exec exec, SecretKey value) implements Operation {}
+    record AwaitValue(Exec exec, SecretKey value) implements InPod {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return Actions.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
+        }
+    }
 
     /** Deletes a Job, and those that a CronJob is running. */
     record DeleteRuns(String job, String cronJob) implements Operation {
+        /** Returns the deletion, given the Jobs that the CronJob is running. */
+        public Write.Delete with(List<String> running) {
+            return new Write.Delete(
+                    Selection.named(ResourceType.JOB, Actions.concat(List.of(job), running)),
+                    List.of(Write.Deletion.Flag.FOREGROUND));
+        }
+
         /** Returns the kubectl call without the CronJob's Jobs, which follow it. */
         public List<String> arguments() {
             return List.of("delete", "--cascade=foreground", "--ignore-not-found", "job", job);
         }
+
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return Actions.concat(
+                    ResourceType.CRON_JOB.permissions(namespace, "get"),
+                    ResourceType.JOB.permissions(namespace, "get", "delete"));
+        }
     }
 
     /** Waits until a CronJob has no running Job. */
-    record AwaitRuns(String cronJob) implements Operation {}
+    record AwaitRuns(String cronJob) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return ResourceType.CRON_JOB.permissions(namespace, "get");
+        }
+    }
 
     /**
      * Waits until no pod is terminating.
      *
      * @param selector the option that selects the pods
      */
-    record AwaitTerminated(String selector) implements Operation {}
+    record AwaitTerminated(String selector) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return ResourceType.POD.permissions(namespace, "list");
+        }
+    }
 
     /** Creates a Job that is not among the manifests, waits until it has completed, and deletes it. */
-    record RunJob(Document job) implements Operation {}
+    record RunJob(Document job) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return Selection.of(job).permissions(job.namespace(), "create", "delete");
+        }
+    }
 
     /**
      * A system's own procedure. It checks the system's health itself, and continues after an interruption.
      *
      * @param command the arguments of {@code statefulstack} that run it, the verb first
      */
-    record Routine(List<String> command, Consumer<Console> body) implements Operation {}
+    record Routine(List<String> command, Consumer<Console> body) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return toExec(namespace);
+        }
+    }
 
     /** Checks that {@link MoveVolumes} will work, while the former StatefulSet still runs. */
-    record CheckVolumes(Workload set) implements Operation {}
+    record CheckVolumes(Workload set) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return Actions.concat(
+                    toExec(namespace),
+                    ResourceType.POD.permissions(namespace, "list"),
+                    ResourceType.STATEFUL_SET.permissions(namespace, "list"),
+                    ResourceType.PVC.permissions(namespace, "get"),
+                    ResourceType.STORAGE_CLASS.permissions("", "list"));
+        }
+    }
 
     /** Rebuilds each member whose PVCs differ from the StatefulSet's templates. It checks the system's health itself. */
-    record MoveVolumes(Workload set) implements Operation {}
+    record MoveVolumes(Workload set) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return Actions.concat(
+                    new CheckVolumes(set).permissions(namespace),
+                    ResourceType.POD.permissions(namespace, "delete"),
+                    ResourceType.PVC.permissions(namespace, "patch", "delete"),
+                    ResourceType.PV.permissions("", "get", "patch"));
+        }
 
-    record Sleep(int seconds) implements Operation {}
+        @Override
+        public Action.Impact impact() {
+            return Action.Impact.DELETES_DATA;
+        }
+    }
+
+    record Sleep(int seconds) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return List.of();
+        }
+    }
 
     /**
      * An exec that needs a variable of a person's shell.
      *
      * @param rest follows the exec, already quoted
      */
-    record ExecInShell(Exec exec, String rest) implements Operation {}
+    record ExecInShell(Exec exec, String rest) implements InPod {}
+
+    /** An exec that prompts a person. */
+    record ExecInTerminal(Exec exec) implements InPod {
+        public List<String> arguments() {
+            return Actions.concat(List.of("exec", "-it", exec.pod(), "-c", exec.container(), "--"), exec.program());
+        }
+    }
 
     /** A command that {@code apply} never runs; empty where the step's title says everything. */
-    record Text(String line) implements Operation {}
+    record Text(String line) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return List.of();
+        }
+    }
+
+    private static List<Permission> toExec(String namespace) {
+        return Actions.concat(
+                ResourceType.POD.permissions(namespace, "get"),
+                ResourceType.POD.subresource("exec").permissions(namespace, "create"));
+    }
 }

@@ -38,11 +38,12 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
 
     @SuppressWarnings("OrphanedFormatString") // It is for the shell.
     private String line(Operation operation, String namespace) {
-        if (operation instanceof Operation.Call call) {
+        if (operation instanceof Wait.PodReady wait) {
+            return "until " + kubectl(namespace, wait.arguments()) + "; do sleep 1; done";
+        } else if (operation instanceof Operation.Call call) {
             return kubectl(namespace, call.arguments()).replace(Actions.NOW, "'\"$(date -u +%FT%TZ)\"'");
-        } else if (operation instanceof Operation.Wait wait) {
-            String call = kubectl(namespace, wait.arguments());
-            return wait.isRetried() ? "until " + call + "; do sleep 1; done" : call;
+        } else if (operation instanceof Operation.ExecInTerminal exec) {
+            return kubectl(namespace, exec.arguments());
         } else if (operation instanceof Operation.Exec exec) {
             String input = exec.input().isEmpty() ? "" : "printf '%s\\n' " + words(exec.input()) + " | ";
             return input + kubectl(namespace, exec.arguments());

@@ -95,9 +95,14 @@ public record Workload(Document document, MapNode template) {
 
     /** Returns the option of kubectl that selects its pods. */
     public String selectorOption() {
+        return "--selector=" + labelSelector();
+    }
+
+    /** Returns the label selector of its pods, such as {@code a=1,b=2}. */
+    public String labelSelector() {
         return selector().entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
-                .collect(Collectors.joining(",", "--selector=", ""));
+                .collect(Collectors.joining(","));
     }
 
     /** Whether the selector has matchExpressions. */

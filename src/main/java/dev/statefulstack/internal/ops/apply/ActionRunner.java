@@ -5,6 +5,8 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Wait;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -67,7 +69,7 @@ final class ActionRunner {
 
     /** Runs a kubectl call that only reads, without a line in the progress. */
     void check(Action action) {
-        call(action, (Operation.Call) action.operation());
+        outcomes.outcome(action, kubectl(action, ((Operation.CheckSecrets) action.operation()).arguments()));
     }
 
     /** @param line the action as {@code plan} prints it */
@@ -90,8 +92,10 @@ final class ActionRunner {
             return;
         }
         log.line(line);
-        if (operation instanceof Operation.Call call) {
-            call(action, call);
+        if (operation instanceof Write write) {
+            write(action, write);
+        } else if (operation instanceof Operation.CheckSecrets) {
+            check(action);
         } else if (operation instanceof Operation.Exec exec) {
             execs.run(action, exec);
         } else if (operation instanceof Operation.ExecWithId exec) {
@@ -101,12 +105,12 @@ final class ActionRunner {
         } else if (operation instanceof Operation.AwaitValue value) {
             execs.await(action, value);
         } else if (operation instanceof Operation.DeleteRuns runs) {
-            call(action, new Operation.Call(Actions.concat(runs.arguments(), activeJobs(action, runs.cronJob()))));
+            write(action, runs.with(activeJobs(action, runs.cronJob())));
         } else if (operation instanceof Operation.AwaitRuns runs) {
             until(action, () -> idle(activeJobs(action, runs.cronJob())));
         } else if (operation instanceof Operation.AwaitTerminated pods) {
             until(action, () -> terminated(action, pods));
-        } else if (operation instanceof Operation.Wait wait) {
+        } else if (operation instanceof Wait wait) {
             until(action, () -> await(action, wait));
         } else if (operation instanceof Operation.Sleep sleep) {
             timer.sleep(Duration.ofSeconds(sleep.seconds()));
@@ -151,14 +155,10 @@ final class ActionRunner {
                 .toList();
     }
 
-    private void call(Action action, Operation.Call call) {
-        CallEffect effect = new CallEffect(kube, action.namespace(), call.arguments());
-        Kube.Result result = kubectl(action, "", completed(call.arguments()));
-        if (effect.isRead()) {
-            outcomes.outcome(action, result);
-            return;
-        }
-        until(action, () -> switch (effect.state()) {
+    private void write(Action action, Write write) {
+        List<Document> before = write instanceof Write.Update ? List.of() : read(action, write);
+        Kube.Result result = kubectl(action, completed(write));
+        until(action, () -> switch (write.state(before, read(action, write))) {
             case PRESENT -> Poll.DONE;
             case UNDER_WAY -> Poll.pending("still terminating");
             case MISSING -> {
@@ -177,26 +177,28 @@ final class ActionRunner {
     }
 
     /** An interrupted run may have deleted the object already, and a resumed Flux would undo a restart with another one. */
-    private static List<String> completed(List<String> arguments) {
-        return switch (arguments.get(0)) {
-            case "delete" -> Actions.concat(arguments, List.of("--ignore-not-found"));
-            case "rollout" ->
-                Actions.concat(arguments, arguments.get(1).equals("restart") ? List.of(Actions.FLUX_KEEPS) : List.of());
-            default -> arguments;
-        };
+    private static List<String> completed(Write write) {
+        if (write instanceof Write.Deletion) {
+            return Actions.concat(write.arguments(), List.of("--ignore-not-found"));
+        }
+        return Actions.concat(
+                write.arguments(), write instanceof Write.RolloutRestart ? List.of(Actions.FLUX_KEEPS) : List.of());
     }
 
-    private Kube.Result kubectl(Action action, String input, List<String> arguments) {
-        return kube.run(timeout, input, Kube.in(action.namespace(), arguments));
+    private List<Document> read(Action action, Operation.Call call) {
+        return kube.get(action.namespace(), call.objects().query().toArray(String[]::new));
     }
 
-    private Poll await(Action action, Operation.Wait wait) {
+    private Kube.Result kubectl(Action action, List<String> arguments) {
+        return kube.run(timeout, "", Kube.in(action.namespace(), arguments));
+    }
+
+    private Poll await(Action action, Wait wait) {
         Document workload = Objects.requireNonNull(action.target());
         // Of two timeouts, kubectl takes the last.
         Kube.Result result =
                 kube.run(Kube.QUICK, "", Kube.in(action.namespace(), Actions.concat(wait.arguments(), List.of(SLICE))));
-        if (result.isSuccess()
-                && new CallEffect(kube, action.namespace(), wait.arguments()).state() == CallEffect.State.PRESENT) {
+        if (result.isSuccess() && wait.isMet(read(action, wait), live -> new WorkloadStatus(live).isComplete())) {
             return Poll.DONE;
         }
         if (HOPELESS.matcher(result.err()).find()) {

@@ -6,6 +6,7 @@ import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -117,16 +118,11 @@ final class Disruptions {
 
     /** Returns the pod that an action replaces; empty for none. */
     static String deletedPod(Action action) {
-        return action.impact() == Action.Impact.DISRUPTS
-                        && action.operation() instanceof Operation.Call call
-                        && call.arguments().subList(0, 2).equals(List.of("delete", "pod"))
-                ? call.arguments().get(2)
-                : "";
+        return action.operation() instanceof Write.DeletePod deletion ? deletion.pod() : "";
     }
 
     private static boolean stops(Action action) {
-        return action.operation() instanceof Operation.Call call
-                && call.arguments().contains("--replicas=0");
+        return action.operation() instanceof Write.Scale scale && scale.replicas() == 0;
     }
 
     private static boolean affects(Action action, Guard guard) {

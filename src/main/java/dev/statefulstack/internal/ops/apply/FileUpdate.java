@@ -3,12 +3,15 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.SecretUse;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +36,8 @@ record FileUpdate(SecretUse use, String key, String file, Credential.@Nullable R
     public List<Action> actions(String time) {
         Workload set = use.workload();
         List<Action> actions = new ArrayList<>();
-        actions.add(Actions.call(
-                set.document(), "annotate", "pods", Kube.selector(set.document()), "--overwrite", NUDGE + "=" + time));
+        Selection pods = Selection.matching(set.labelSelector(), ResourceType.PODS);
+        actions.add(Actions.of(set, new Write.Annotate(pods, Collections.singletonMap(NUDGE, time), false)));
         for (String pod : set.pods()) {
             Operation.Exec read = new Operation.Exec(pod, use.container(), List.of("cat", file), List.of());
             actions.add(Actions.of(set, new Operation.AwaitValue(read, new Operation.SecretKey(use.secret(), key))));

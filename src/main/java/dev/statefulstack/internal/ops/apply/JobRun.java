@@ -3,6 +3,8 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
@@ -25,12 +27,12 @@ record JobRun(Workload workload) implements Delivery {
         return List.of(
                 // A run that began with the former values could undo this one.
                 Actions.of(workload, new Operation.DeleteRuns(job.name(), manifest.name())),
-                Actions.call(job, "create", "job", job.name(), "--from=cronjob/" + manifest.name()),
+                new Action(new Write.CreateJob(job.name(), manifest.name()), job),
                 Actions.completed(job),
                 delete(job));
     }
 
     private static Action delete(Document job) {
-        return Actions.delete(job, "--cascade=foreground", "--ignore-not-found");
+        return Actions.delete(job, Flag.FOREGROUND, Flag.IF_PRESENT);
     }
 }

@@ -3,6 +3,9 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -197,11 +200,10 @@ final class Replacement {
         if (rebuild.isHeld(set)) {
             intact.forEach(volumes::hold);
         }
-        intact.forEach(
-                claim -> session.run(Actions.call(set.document(), "delete", "pvc", claim.name(), "--wait=false")));
+        intact.forEach(claim -> session.run(Actions.deleteClaim(set, claim.name(), Flag.NO_WAIT)));
         // kubectl can miss the deletion of a pod that is recreated at once, and then waits forever.
         String uid = checks.member(stack.now()).uid();
-        session.run(Actions.call(set.document(), "delete", "pod", pod, "--wait=false"));
+        session.run(Actions.delete(set.document(), Selection.named(ResourceType.POD, pod), Flag.NO_WAIT));
         console.await(
                 () -> !uid.isEmpty() && checks.member(stack.now()).uid().equals(uid) ? pod + " is terminating" : "");
     }

@@ -3,8 +3,9 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -22,8 +23,6 @@ import javax.naming.Context;
  */
 record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scope, boolean isFullStop)
         implements Delivery {
-    /** That of {@code kubectl rollout restart}, which Argo CD and {@code plan} ignore. */
-    static final String STAMP = "kubectl.kubernetes.io/restartedAt";
 
     @Override
     public String title() {
@@ -48,13 +47,12 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
     private List<Action> actions(List<Workload> pending, String time) {
         List<Action> actions = new ArrayList<>();
         for (Workload set : isFullStop ? pending : List.<Workload>of()) {
-            actions.add(call(set, "scale", "--replicas=0"));
+            actions.add(Actions.scale(set, 0));
             actions.add(Actions.gone(set, set.pods()));
         }
         for (Workload workload : pending) {
-            String template = "\"template\":{\"metadata\":{\"annotations\":{\"" + STAMP + "\":\"" + time + "\"}}}";
-            String replicas = isFullStop ? ",\"replicas\":" + workload.replicas() : "";
-            actions.add(call(workload, "patch", Actions.FLUX_KEEPS, "-p", "{\"spec\":{" + template + replicas + "}}"));
+            Integer replicas = isFullStop ? workload.replicas() : null;
+            actions.add(Actions.of(workload, new Write.RestartAt(Selection.of(workload.document()), time, replicas)));
         }
         for (Workload workload : workloads) {
             actions.add(Actions.rolled(workload.document()));
@@ -65,12 +63,6 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
             }
         }
         return actions;
-    }
-
-    private static Action call(Workload workload, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
-        all.add(WorkloadStatus.resource(workload.document()));
-        return Actions.call(workload.document(), all.toArray(String[]::new));
     }
 
     @Override
@@ -87,7 +79,6 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
 
     private static boolean isStamped(Kube kube, Workload workload, Context context) {
         return kube.get(workload.namespace(), WorkloadStatus.resource(workload.document())).stream()
-                .anyMatch(live -> Nodes.text(live.root(), "spec", "template", "metadata", "annotations", STAMP)
-                        .equals(context.time().toString()));
+                .anyMatch(live -> Write.restartedAt(live).equals(context.time().toString()));
     }
 }

@@ -5,6 +5,7 @@ import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -94,11 +95,8 @@ final class Schedule {
     /** Returns null if the action does not scale the StatefulSet. */
     private static @Nullable Integer replicasAfter(Action action, Document set) {
         Document target = action.target();
-        if (action.operation() instanceof Operation.Call call
-                && call.arguments().get(0).equals("scale")
-                && target != null
-                && AppliedManifest.isSame(set, target)) {
-            return Integer.valueOf(call.arguments().get(2).substring("--replicas=".length()));
+        if (action.operation() instanceof Write.Scale scale && target != null && AppliedManifest.isSame(set, target)) {
+            return scale.replicas();
         }
         return applied(List.of(action)).stream()
                 .filter(manifest -> AppliedManifest.isSame(set, manifest))

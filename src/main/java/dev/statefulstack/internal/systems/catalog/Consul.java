@@ -79,6 +79,7 @@ final class Consul {
                         + " longer lists the removed server. Removing several at once can lose the quorum")
                 : Remedy.steps()
                         .after(
+                                "check-peers",
                                 "After a minute, check that consul operator raft list-peers no longer lists the removed server. End"
                                         + " with an odd number of servers.",
                                 List.of());
@@ -95,6 +96,6 @@ final class Consul {
                     + " first: Consul supports upgrades across at most two minor versions"
                     + (isNewMajor ? ", and to " + is.major() + ".0 from " + LAST.major() + "." + LAST.minor() : ""));
         }
-        return Remedy.steps().before("Take a snapshot: consul snapshot save.", List.of());
+        return Remedy.steps().before("snapshot", "Take a snapshot: consul snapshot save.", List.of());
     }
 }

@@ -47,6 +47,7 @@ final class Minio {
         if (was.isEmpty() && SPEC.servers(set.before()).stream().anyMatch(Minio::hidesPools)) {
             return Remedy.steps()
                     .before(
+                            "check-pools",
                             "Check the value of MINIO_VOLUMES: MinIO cannot change the number of drives in a pool, so the new pods must"
                                     + " be a separate pool there.",
                             List.of());
@@ -70,12 +71,14 @@ final class Minio {
         if (was.isEmpty()) {
             return Remedy.steps()
                     .before(
+                            "copy-buckets",
                             "Copy the buckets of the removed pods with mc mirror: each pod is a separate data store.",
                             List.of());
         }
         return addsPools(pools(set.after()), was)
                 ? Remedy.steps()
                         .before(
+                                "decommission",
                                 "Run mc admin decommission start for the removed pool, and wait until it is complete.",
                                 List.of())
                         .stopFirst(set)

@@ -177,9 +177,11 @@ final class MongoDb {
         }
         return Remedy.steps()
                 .before(
+                        "check-features",
                         "Run " + setFeatures(was) + " on the primary: MongoDB " + is + " does not start without it.",
                         List.of())
                 .after(
+                        "finalize-upgrade",
                         "When all members run MongoDB " + is + " without problems, run " + setFeatures(is)
                                 + " on the primary. After that, you cannot roll back to " + was + ".",
                         List.of());

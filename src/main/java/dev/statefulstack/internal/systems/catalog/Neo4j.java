@@ -68,6 +68,6 @@ final class Neo4j {
                 ? Remedy.fix("keep the version: Neo4j " + is + " cannot upgrade a " + was
                         + " server in place. Create a new StatefulSet with " + is
                         + ", and migrate dumps of 4.4 into it with neo4j-admin database migrate")
-                : Remedy.steps().before("Take a backup of each database.", List.of());
+                : Remedy.steps().before("back-up-databases", "Take a backup of each database.", List.of());
     }
 }

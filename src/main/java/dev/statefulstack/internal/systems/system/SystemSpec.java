@@ -2,6 +2,7 @@ package dev.statefulstack.internal.systems.system;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Product;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Remedy;
@@ -34,7 +35,9 @@ import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
@@ -68,20 +71,22 @@ public final class SystemSpec implements ServerFacts {
         static Runbook of(String before, String after) {
             return set -> {
                 Remedy remedy = Remedy.steps();
-                lines(before, set).forEach(line -> remedy.before(line, List.of()));
-                lines(after, set).forEach(line -> remedy.after(line, List.of()));
+                lines(before, set).forEach((pod, line) -> remedy.before("runbook-before" + pod, line, List.of()));
+                lines(after, set).forEach((pod, line) -> remedy.after("runbook-after" + pod, line, List.of()));
                 return remedy;
             };
         }
 
-        private static List<String> lines(String line, StatefulSetPair set) {
-            if (line.isEmpty()) {
-                return List.of();
+        /** Returns the sentences by the suffix of their step's key: one for each pod if the line has {@code %s}. */
+        private static Map<String, String> lines(String line, StatefulSetPair set) {
+            Map<String, String> lines = new LinkedHashMap<>();
+            if (line.contains("%s")) {
+                List<String> pods = set.addedPods().isEmpty() ? set.removedPods() : set.addedPods();
+                pods.forEach(pod -> lines.put(":" + pod, line.replace("%s", pod)));
+            } else if (!line.isEmpty()) {
+                lines.put("", line);
             }
-            List<String> pods = set.addedPods().isEmpty() ? set.removedPods() : set.addedPods();
-            return line.contains("%s")
-                    ? pods.stream().map(pod -> line.replace("%s", pod)).toList()
-                    : List.of(line);
+            return lines;
         }
     }
 
@@ -747,7 +752,7 @@ public final class SystemSpec implements ServerFacts {
                                         refused ? VERSION_REFUSED : UPGRADED,
                                         set.pair().spot("spec", "template"),
                                         name + " " + was + " -> " + is,
-                                        remedy);
+                                        refused ? remedy : remedy.partOf(ProcedureKind.UPGRADE));
                             }
                         }
                     }
