@@ -599,6 +599,58 @@ data:
     }
 
     command_run() { "agent_$1" "$2"; }
+  archive_end.py: |
+    """archive_end.py START: prints how far a WAL archive can be replayed from that file, as TIME VERSION GAP.
+
+    The input is pgBackRest's JSON listing, with one file on each line. TIME is when the last reachable file was uploaded, and VERSION is
+    PostgreSQL's major version. GAP is the file after which something is missing. Each is a dash if there is none.
+    """
+
+    import re
+    import sys
+    import time
+
+    SEGMENT = re.compile(r'"(\d+)-\d+\\?/.*/([0-9A-F]{24})-[0-9a-f]{40}.*"time":(\d+)')
+    HISTORY = re.compile(r"/([0-9A-F]{8})\.history")
+    # Of initdb's default size, 16 MB.
+    SEGMENTS_PER_LOG = 256
+
+
+    def number(name: str) -> int:
+        """A new timeline continues the numbers of its parent."""
+        return int(name[8:16], 16) * SEGMENTS_PER_LOG + int(name[16:], 16)
+
+
+    def timeline(name: str) -> int:
+        return int(name[:8], 16)
+
+
+    def main() -> None:
+        start = sys.argv[1]
+        uploaded: dict[str, int] = {}
+        histories: set[int] = set()
+        version = "-"
+        for line in sys.stdin:
+            if found := SEGMENT.search(line):
+                version = found[1]
+                if found[2] >= start:
+                    uploaded[found[2]] = int(found[3])
+            elif found := HISTORY.search(line):
+                histories.add(timeline(found[1]))
+        # PostgreSQL finds no timeline after one whose history file is missing.
+        newest = timeline(start)
+        while newest + 1 in histories:
+            newest += 1
+        last, end, has_gap = start, 0, False
+        for name in sorted(uploaded, key=number):
+            if timeline(name) > newest or number(name) > number(last) + 1:
+                has_gap = True
+            else:
+                last, end = max(last, name, key=number), max(end, uploaded[name])
+        print(time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(end)) if end else "-", version, last if has_gap else "-")
+
+
+    main()
   backup.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154,SC3040
     # backup.sh COMMAND: backs up, tests, lists or restores one stack. It runs in the system's image, with copies of BusyBox and restic.
@@ -690,7 +742,7 @@ data:
     }
     # Fails if the image cannot read the chosen backup.
     check_version() { :; }
-    # take DIRECTORY: sets $size, and perhaps $ref.
+    # take DIRECTORY: sets $size, and perhaps $ref. A restored cluster may set $origin to the HISTORY@TIME that it began with.
     take() { :; }
     # unpack DIRECTORY TARGET: turns the chosen backup into a member's data.
     unpack() { :; }
@@ -706,6 +758,10 @@ data:
     stored_refs() { tags_of "history=$history" | tr ',' '\n' | sed -n 's/^ref=//p' | sort -u; }
     discard() { forget "history=$history,ref=$1"; }
     after_expiry() { :; }
+    # For a system that archives a log. Both get the lines of backups_of. The first chooses the backup for a restore to the end, and the
+    # second prints "archive HISTORY BASE END VERSION GAP" for each history.
+    choose_base() { :; }
+    list_archives() { :; }
 
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
     # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
@@ -744,6 +800,7 @@ data:
       ref=$(date -u +%Y%m%d-%H%M%S)
       local files="${dump:-$tmp}/backup-$ref"
       mkdir "$files"
+      origin=''
       take "$files"
       echo "$ref $size" | grep -qxE '[0-9F-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
       echo "$ref" >"$files/ref"
@@ -754,7 +811,7 @@ data:
       # apply names its Job so, and Kubernetes may cut the name.
       if hostname | grep -E -e '-before-c[hange-]*[a-z0-9]{5}$' >/dev/null; then tags=$tags,until=$(end_of_hold); fi
       hold_older_version
-      upload "$files" "$system" "$tags${account:+,account=$account}"
+      upload "$files" "$system" "$tags${account:+,account=$account}${origin:+,origin=$origin}"
       rm -r "$files"
       say "the backup of $time is complete: $size bytes"
     }
@@ -768,12 +825,21 @@ data:
       download "backup,history=$history,ref=$ref" "$staging/backup" "$@"
     }
 
-    # shellcheck disable=SC2120
-    open_source() {
+    choose_source() {
+      local all
       use source
       open_catalog
       choose "$wanted_time" "$wanted_history"
+      if [ -z "$wanted_time" ]; then
+        all=$(backups_of "$history")
+        choose_base "$all"
+      fi
       check_version
+    }
+
+    # shellcheck disable=SC2120
+    open_source() {
+      choose_source
       say "restoring the backup of $time from $location"
       [ "${last_test%@*}" != failed ] || say "warning: this backup failed its restore test at ${last_test#*@}"
       fetch_backup "$@"
@@ -806,11 +872,26 @@ data:
       expire
     }
 
+    list_catalog() {
+      local all=''
+      echo "location $location $restore_option"
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -n "$all" ] || return 0
+      echo "$all" | sed 's/^/backup /'
+      list_archives "$all"
+    }
+
     command_list() {
       use store
       open_catalog optional
-      echo "location $location $restore_option"
-      [ -z "$has_catalog" ] || backups_of '' | sed 's/^/backup /'
+      list_catalog
+    }
+
+    # Lists the source of the restore, and names the backup that it would start from. It changes nothing.
+    command_preview() {
+      choose_source
+      echo "chosen $time $history"
+      list_catalog
     }
 
     # The data appears in one rename, so a killed restore starts over.
@@ -832,7 +913,7 @@ data:
     . "$here/catalog.sh"
     . "$here/agent.sh"
     . "$here/settings.sh"
-    [ "$1" = list ] || . "$here/system.sh"
+    . "$here/system.sh"
     account=''
     [ ! -e /etc/statefulstack/account/token ] || account=$(account_in /etc/statefulstack/account/token)
     # The first process of a container gets no signal that it does not handle, and a shell handles none while a command runs.
@@ -945,14 +1026,15 @@ data:
       echo "$json" | { grep -o '"tags":\[[^]]*' || true; } | sed 's/^"tags":\[//; s/"//g'
     }
 
-    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION, the oldest first. An empty history means all.
+    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION ORIGIN, the oldest first. An empty history
+    # means all.
     backups_of() {
       tags_of "backup${1:+,history=$1}" | awk -F, '{
-          split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"
+          split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"; tag["origin"] = "-"
           for (i = 1; i <= NF; i++) { at = index($i, "="); tag[substr($i, 1, at - 1)] = substr($i, at + 1) }
           if (!seen[tag["history"], tag["ref"]]++)
             print tag["time"], tag["history"], tag["ref"], tag["size"], tag["test"], tag["kept"], tag["system"], tag["format"],
-              tag["until"], tag["version"]
+              tag["until"], tag["version"], tag["origin"]
         }' | sort
     }
 
@@ -1027,40 +1109,6 @@ data:
       after_expiry
       locked prune >/dev/null
     }
-  first_gap.py: |
-    """first_gap.py START: reads the listing of a WAL archive, and prints the file after which a segment is missing, if there is one."""
-
-    import re
-    import sys
-
-    NAME = re.compile(r"/([0-9A-F]{24})-[0-9a-f]{40}")
-    # Of initdb's default size, 16 MB.
-    SEGMENTS_PER_LOG = 256
-
-
-    def number(name: str) -> int:
-        """A new timeline continues the numbers of its parent."""
-        return int(name[8:16], 16) * SEGMENTS_PER_LOG + int(name[16:], 16)
-
-
-    def main() -> None:
-        last = sys.argv[1]
-        start = int(last[:8], 16)
-        listing = sys.stdin.read()
-        names = {name for name in NAME.findall(listing) if name[:8] >= last[:8]}
-        newest = max((int(name[:8], 16) for name in names), default=start)
-        # PostgreSQL finds no timeline after one whose history file is missing.
-        if any(f"/{timeline:08X}.history" not in listing for timeline in range(start + 1, newest + 1)):
-            print(last)
-            return
-        for name in sorted(names, key=number):
-            if number(name) > number(last) + 1:
-                print(last)
-                return
-            last = max(last, name, key=number)
-
-
-    main()
   member_state.py: |
     """member_state.py URL POD CA: prints whether a member is "empty" or has "data". It fails if Patroni does not answer."""
 
@@ -1196,7 +1244,8 @@ data:
       create_stanza
       checked --pg1-path="$data" --pg1-socket-path=/var/run/postgresql --type=full --start-fast --compress-type=zst --repo1-bundle --no-expire-auto \
         --repo1-retention-full=9999999 --archive-timeout=600 backup
-      echo "$(stored_refs | tail -n 1) $(sql 'SELECT sum(pg_database_size(oid)) FROM pg_database')"
+      origin=$(cat "$data/backup-origin" 2>/dev/null) || origin=''
+      echo "$(stored_refs | tail -n 1) $(sql 'SELECT sum(pg_database_size(oid)) FROM pg_database')${origin:+ $origin}"
     }
 
     is_archived() { [ "$(sql "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready' AND name <= '$1.ready'")" = 0 ]; }
@@ -1209,17 +1258,17 @@ data:
       await 'the WAL to be archived' is_archived "$file"
     }
 
-    # first_gap REF: prints the WAL file after which the archive is incomplete, if there is one since that backup.
-    first_gap() {
+    # archive_end REF: prints how far the archive reaches from that backup, as TIME VERSION GAP. archive_end.py explains them.
+    archive_end() {
       local start
       start=$(backrest info --set="$1" | sed -n 's#.*wal start/stop: \([0-9A-F]*\) .*#\1#p')
       [ -n "$start" ] || fail "pgBackRest has no backup $1 in $location"
-      backrest repo-ls --recurse "archive/$history" | python3 "$here/first_gap.py" "$start"
+      backrest repo-ls --recurse --output=json "archive/$history" | tr '}' '\n' | python3 "$here/archive_end.py" "$start"
     }
 
     # A recovery to a time needs a commit after that time. Dropped files and a primary that died leave gaps, which only a backup closes.
     tick() {
-      local state gap
+      local state end
       is_primary || return 0
       sql 'SELECT pg_current_xact_id()' >/dev/null
       exec 8>"$tmp/tick.lock"
@@ -1233,9 +1282,9 @@ data:
       # The first backup is the Job's.
       [ -n "$ref" ] || return 0
       rm -f "$volume/archive-gap" "$volume/archive-checked"
-      gap=$(first_gap "$ref")
-      if [ -n "$gap" ]; then
-        say "the WAL archive has a gap after $gap: taking a backup"
+      end=$(archive_end "$ref")
+      if [ "${end##* }" != - ]; then
+        say "the WAL archive has a gap after ${end##* }: taking a backup"
         command_backup
       fi
       echo "$state" >"$volume/archive-checked"
@@ -1256,7 +1305,9 @@ data:
     take() {
       local answer
       answer=$(ask "$primary" backup)
-      ref=${answer% *} size=${answer#* }
+      read -r ref size origin <<END
+    $answer
+    END
     }
 
     stored_refs() { backrest info | sed -n 's/^ *full backup: //p'; }
@@ -1271,6 +1322,29 @@ data:
     }
 
     # ---- restore
+
+    # choose_base BACKUPS: sets $time, $ref and $last_test for a restore of $history to its end. Any backup without a later gap leads to
+    # the same data, so one that has failed its test is skipped if possible.
+    choose_base() {
+      local base usable end
+      base=$(echo "$1" | awk -v history="$history" '$2 "" == history ""' | tail -n 1)
+      usable=$(echo "$1" | awk -v history="$history" '$2 "" == history "" && $5 !~ /^failed/' | tail -n 1)
+      if [ "${usable:-$base}" != "$base" ] && end=$(archive_end "$(echo "$usable" | cut -d' ' -f3)") && [ "${end##* }" = - ]; then
+        base=$usable
+      fi
+      read -r time _ ref _ last_test _ <<END
+    $base
+    END
+    }
+
+    # An archive that cannot be read gets no line, and so hides no other history.
+    list_archives() {
+      local end
+      for history in $(echo "$1" | cut -d' ' -f2 | sort -u); do
+        choose_base "$1"
+        if end=$(archive_end "$ref"); then echo "archive $history $time $end"; fi
+      done
+    }
 
     # PostgreSQL takes an exit code up to 125 for the end of the archive, and would start without the remaining commits. pgBackRest
     # exits with 1 at the end, and with a higher code after an error.
@@ -1326,11 +1400,12 @@ data:
     }
 
     unpack() {
-      local gap
+      local end="$wanted_time"
       if [ -z "$wanted_time" ]; then
         # PostgreSQL would take a gap for the end of the archive.
-        gap=$(first_gap "$ref")
-        [ -z "$gap" ] || fail "the WAL archive has a gap after $gap, so its end cannot be reached: restore .at(time) instead"
+        end=$(archive_end "$ref")
+        [ "${end##* }" = - ] ||
+          fail "the WAL archive has a gap after ${end##* }, so its end cannot be reached: restore .at(time), as statefulstack backups prints it"
         recover source "$2"
       elif [ "$wanted_time" = "$time" ]; then
         recover source "$2" --type=immediate --target-action=promote
@@ -1343,6 +1418,7 @@ data:
       cp "$staging/auto.conf" "$2/postgresql.auto.conf"
       rm -f "$2/patroni.dynamic.json"
       echo "$(date -u +%Y%m%d%H%M%S)-$(cut -c1-8 /proc/sys/kernel/random/uuid)" >"$2/backup-history"
+      echo "$history@${end%% *}" >"$2/backup-origin"
     }
 
     test_backup() {

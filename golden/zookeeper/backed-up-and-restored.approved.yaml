@@ -409,7 +409,7 @@ data:
     }
     # Fails if the image cannot read the chosen backup.
     check_version() { :; }
-    # take DIRECTORY: sets $size, and perhaps $ref.
+    # take DIRECTORY: sets $size, and perhaps $ref. A restored cluster may set $origin to the HISTORY@TIME that it began with.
     take() { :; }
     # unpack DIRECTORY TARGET: turns the chosen backup into a member's data.
     unpack() { :; }
@@ -425,6 +425,10 @@ data:
     stored_refs() { tags_of "history=$history" | tr ',' '\n' | sed -n 's/^ref=//p' | sort -u; }
     discard() { forget "history=$history,ref=$1"; }
     after_expiry() { :; }
+    # For a system that archives a log. Both get the lines of backups_of. The first chooses the backup for a restore to the end, and the
+    # second prints "archive HISTORY BASE END VERSION GAP" for each history.
+    choose_base() { :; }
+    list_archives() { :; }
 
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
     # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
@@ -463,6 +467,7 @@ data:
       ref=$(date -u +%Y%m%d-%H%M%S)
       local files="${dump:-$tmp}/backup-$ref"
       mkdir "$files"
+      origin=''
       take "$files"
       echo "$ref $size" | grep -qxE '[0-9F-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
       echo "$ref" >"$files/ref"
@@ -473,7 +478,7 @@ data:
       # apply names its Job so, and Kubernetes may cut the name.
       if hostname | grep -E -e '-before-c[hange-]*[a-z0-9]{5}$' >/dev/null; then tags=$tags,until=$(end_of_hold); fi
       hold_older_version
-      upload "$files" "$system" "$tags${account:+,account=$account}"
+      upload "$files" "$system" "$tags${account:+,account=$account}${origin:+,origin=$origin}"
       rm -r "$files"
       say "the backup of $time is complete: $size bytes"
     }
@@ -487,12 +492,21 @@ data:
       download "backup,history=$history,ref=$ref" "$staging/backup" "$@"
     }
 
-    # shellcheck disable=SC2120
-    open_source() {
+    choose_source() {
+      local all
       use source
       open_catalog
       choose "$wanted_time" "$wanted_history"
+      if [ -z "$wanted_time" ]; then
+        all=$(backups_of "$history")
+        choose_base "$all"
+      fi
       check_version
+    }
+
+    # shellcheck disable=SC2120
+    open_source() {
+      choose_source
       say "restoring the backup of $time from $location"
       [ "${last_test%@*}" != failed ] || say "warning: this backup failed its restore test at ${last_test#*@}"
       fetch_backup "$@"
@@ -525,11 +539,26 @@ data:
       expire
     }
 
+    list_catalog() {
+      local all=''
+      echo "location $location $restore_option"
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -n "$all" ] || return 0
+      echo "$all" | sed 's/^/backup /'
+      list_archives "$all"
+    }
+
     command_list() {
       use store
       open_catalog optional
-      echo "location $location $restore_option"
-      [ -z "$has_catalog" ] || backups_of '' | sed 's/^/backup /'
+      list_catalog
+    }
+
+    # Lists the source of the restore, and names the backup that it would start from. It changes nothing.
+    command_preview() {
+      choose_source
+      echo "chosen $time $history"
+      list_catalog
     }
 
     # The data appears in one rename, so a killed restore starts over.
@@ -551,7 +580,7 @@ data:
     . "$here/catalog.sh"
     . "$here/agent.sh"
     . "$here/settings.sh"
-    [ "$1" = list ] || . "$here/system.sh"
+    . "$here/system.sh"
     account=''
     [ ! -e /etc/statefulstack/account/token ] || account=$(account_in /etc/statefulstack/account/token)
     # The first process of a container gets no signal that it does not handle, and a shell handles none while a command runs.
@@ -664,14 +693,15 @@ data:
       echo "$json" | { grep -o '"tags":\[[^]]*' || true; } | sed 's/^"tags":\[//; s/"//g'
     }
 
-    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION, the oldest first. An empty history means all.
+    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION ORIGIN, the oldest first. An empty history
+    # means all.
     backups_of() {
       tags_of "backup${1:+,history=$1}" | awk -F, '{
-          split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"
+          split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"; tag["origin"] = "-"
           for (i = 1; i <= NF; i++) { at = index($i, "="); tag[substr($i, 1, at - 1)] = substr($i, at + 1) }
           if (!seen[tag["history"], tag["ref"]]++)
             print tag["time"], tag["history"], tag["ref"], tag["size"], tag["test"], tag["kept"], tag["system"], tag["format"],
-              tag["until"], tag["version"]
+              tag["until"], tag["version"], tag["origin"]
         }' | sort
     }
 

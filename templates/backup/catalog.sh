@@ -101,14 +101,15 @@ tags_of() {
   echo "$json" | { grep -o '"tags":\[[^]]*' || true; } | sed 's/^"tags":\[//; s/"//g'
 }
 
-# backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION, the oldest first. An empty history means all.
+# backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION ORIGIN, the oldest first. An empty history
+# means all.
 backups_of() {
   tags_of "backup${1:+,history=$1}" | awk -F, '{
-      split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"
+      split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"; tag["origin"] = "-"
       for (i = 1; i <= NF; i++) { at = index($i, "="); tag[substr($i, 1, at - 1)] = substr($i, at + 1) }
       if (!seen[tag["history"], tag["ref"]]++)
         print tag["time"], tag["history"], tag["ref"], tag["size"], tag["test"], tag["kept"], tag["system"], tag["format"],
-          tag["until"], tag["version"]
+          tag["until"], tag["version"], tag["origin"]
     }' | sort
 }
 

@@ -78,7 +78,8 @@ agent_backup() {
   create_stanza
   checked --pg1-path="$data" --pg1-socket-path=@{socket} --type=full --start-fast --compress-type=zst --repo1-bundle --no-expire-auto \
     --repo1-retention-full=9999999 --archive-timeout=600 backup
-  echo "$(stored_refs | tail -n 1) $(sql 'SELECT sum(pg_database_size(oid)) FROM pg_database')"
+  origin=$(cat "$data/backup-origin" 2>/dev/null) || origin=''
+  echo "$(stored_refs | tail -n 1) $(sql 'SELECT sum(pg_database_size(oid)) FROM pg_database')${origin:+ $origin}"
 }
 
 is_archived() { [ "$(sql "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready' AND name <= '$1.ready'")" = 0 ]; }
@@ -91,17 +92,17 @@ agent_mark() {
   await 'the WAL to be archived' is_archived "$file"
 }
 
-# first_gap REF: prints the WAL file after which the archive is incomplete, if there is one since that backup.
-first_gap() {
+# archive_end REF: prints how far the archive reaches from that backup, as TIME VERSION GAP. archive_end.py explains them.
+archive_end() {
   local start
   start=$(backrest info --set="$1" | sed -n 's#.*wal start/stop: \([0-9A-F]*\) .*#\1#p')
   [ -n "$start" ] || fail "pgBackRest has no backup $1 in $location"
-  backrest repo-ls --recurse "archive/$history" | python3 "$here/first_gap.py" "$start"
+  backrest repo-ls --recurse --output=json "archive/$history" | tr '}' '\n' | python3 "$here/archive_end.py" "$start"
 }
 
 # A recovery to a time needs a commit after that time. Dropped files and a primary that died leave gaps, which only a backup closes.
 tick() {
-  local state gap
+  local state end
   is_primary || return 0
   sql 'SELECT pg_current_xact_id()' >/dev/null
   exec 8>"$tmp/tick.lock"
@@ -115,9 +116,9 @@ tick() {
   # The first backup is the Job's.
   [ -n "$ref" ] || return 0
   rm -f "$volume/archive-gap" "$volume/archive-checked"
-  gap=$(first_gap "$ref")
-  if [ -n "$gap" ]; then
-    say "the WAL archive has a gap after $gap: taking a backup"
+  end=$(archive_end "$ref")
+  if [ "${end##* }" != - ]; then
+    say "the WAL archive has a gap after ${end##* }: taking a backup"
     command_backup
   fi
   echo "$state" >"$volume/archive-checked"
@@ -138,7 +139,9 @@ current_history() { echo "$primary_history"; }
 take() {
   local answer
   answer=$(ask "$primary" backup)
-  ref=${answer% *} size=${answer#* }
+  read -r ref size origin <<END
+$answer
+END
 }
 
 stored_refs() { backrest info | sed -n 's/^ *full backup: //p'; }
@@ -153,6 +156,29 @@ after_expiry() {
 }
 
 # ---- restore
+
+# choose_base BACKUPS: sets $time, $ref and $last_test for a restore of $history to its end. Any backup without a later gap leads to
+# the same data, so one that has failed its test is skipped if possible.
+choose_base() {
+  local base usable end
+  base=$(echo "$1" | awk -v history="$history" '$2 "" == history ""' | tail -n 1)
+  usable=$(echo "$1" | awk -v history="$history" '$2 "" == history "" && $5 !~ /^failed/' | tail -n 1)
+  if [ "${usable:-$base}" != "$base" ] && end=$(archive_end "$(echo "$usable" | cut -d' ' -f3)") && [ "${end##* }" = - ]; then
+    base=$usable
+  fi
+  read -r time _ ref _ last_test _ <<END
+$base
+END
+}
+
+# An archive that cannot be read gets no line, and so hides no other history.
+list_archives() {
+  local end
+  for history in $(echo "$1" | cut -d' ' -f2 | sort -u); do
+    choose_base "$1"
+    if end=$(archive_end "$ref"); then echo "archive $history $time $end"; fi
+  done
+}
 
 # PostgreSQL takes an exit code up to 125 for the end of the archive, and would start without the remaining commits. pgBackRest
 # exits with 1 at the end, and with a higher code after an error.
@@ -208,11 +234,12 @@ END
 }
 
 unpack() {
-  local gap
+  local end="$wanted_time"
   if [ -z "$wanted_time" ]; then
     # PostgreSQL would take a gap for the end of the archive.
-    gap=$(first_gap "$ref")
-    [ -z "$gap" ] || fail "the WAL archive has a gap after $gap, so its end cannot be reached: restore .at(time) instead"
+    end=$(archive_end "$ref")
+    [ "${end##* }" = - ] ||
+      fail "the WAL archive has a gap after ${end##* }, so its end cannot be reached: restore .at(time), as statefulstack backups prints it"
     recover source "$2"
   elif [ "$wanted_time" = "$time" ]; then
     recover source "$2" --type=immediate --target-action=promote
@@ -225,6 +252,7 @@ unpack() {
   cp "$staging/auto.conf" "$2/postgresql.auto.conf"
   rm -f "$2/patroni.dynamic.json"
   echo "$(date -u +%Y%m%d%H%M%S)-$(cut -c1-8 /proc/sys/kernel/random/uuid)" >"$2/backup-history"
+  echo "$history@${end%% *}" >"$2/backup-origin"
 }
 
 test_backup() {

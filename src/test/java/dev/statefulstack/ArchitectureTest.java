@@ -176,6 +176,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule applyKnowsNoSystem = onlyUses(
             "apply",
+            "backups",
             "live",
             "gitops",
             "cluster",

@@ -9,7 +9,7 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the backups of the project's stacks with their restore tests, and prints the call that restores the newest. */
+/** Lists the backups of the project's stacks with their restore tests, and prints the call that restores the most data. */
 @Mojo(name = "backups", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @Internal
 public final class BackupsMojo extends ClusterMojoBase {

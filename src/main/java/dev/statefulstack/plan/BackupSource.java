@@ -21,12 +21,12 @@ public final class BackupSource {
         return with(Backup.text(time), false, settings.history());
     }
 
-    /** Restores PostgreSQL up to the last archived commit. */
+    /** Restores PostgreSQL up to the last archived commit. Without {@link #history}, it takes the history with the newest backup. */
     public BackupSource toTheEnd() {
         return with(null, true, settings.history());
     }
 
-    /** Chooses among several clusters that have backed up under the same name at the same time. {@code statefulstack backups} lists them. */
+    /** Chooses among several clusters that have backed up under the same name. {@code statefulstack backups} lists them. */
     public BackupSource history(String name) {
         return with(settings.time(), settings.isToTheEnd(), Backup.text(name));
     }

@@ -54,7 +54,7 @@ final class PostgreSqlBackup {
                                 PostgreSqlSecurityMode.of(settings.security()).apiScheme(),
                                 "members-ca",
                                 PostgreSqlConfig.MEMBERS_CA));
-        for (String script : List.of("first_gap.py", "member_state.py")) {
+        for (String script : List.of("archive_end.py", "member_state.py")) {
             files.put(script, Template.load("postgresql/" + script).fill());
         }
         files.put("recovery.conf", recoveryConfig(settings));

@@ -13,12 +13,13 @@ import dev.statefulstack.rabbitmq.RabbitMqStack;
 import dev.statefulstack.valkey.ValkeyStack;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each system is written to, backed up, deleted with its namespace, and restored under its old name with new passwords. Then a damaged
- * backup fails its restore test.
+ * Each system is written to, backed up, written to again, deleted with its namespace, and restored by the printed call with new passwords.
+ * It then has the data of the time that {@code apply} named. Finally, a damaged backup fails its restore test.
  */
 class BackupNodesTest {
     private static final String RESTORE_JOB =
@@ -45,6 +46,7 @@ class BackupNodesTest {
             run.succeeds("--now");
             String time = run.backUp();
             run.in("etcd-0", "etcdctl del /orders/ --prefix");
+            String oldPassword = run.scenario.secret("etcd-login-orders", "password");
 
             run.loseNamespace();
             String list = run.succeeds("");
@@ -52,13 +54,18 @@ class BackupNodesTest {
                     .as("the first backup has expired")
                     .hasSize(2)
                     .endsWith(time);
-            run.scenario.start(
-                    etcd.restoredFrom(STORE.of("production", "etcd").at(time)).yaml());
+            run.scenario.start(etcd.restoredFrom(BackupRun.printedCall(list)).yaml());
+            run.restoredAllUpTo(time);
             for (int i = 0; i < 3; i++) {
                 assertThat(run.in("etcd-" + i, read + " --consistency=s"))
                         .isEqualTo(data)
                         .contains("value-4");
             }
+            assertThat(run.in(
+                            "etcd-0",
+                            "/opt/statefulstack/backup/shell/busybox env ETCDCTL_USER=orders ETCDCTL_PASSWORD="
+                                    + oldPassword + " " + read + " 2>&1 || true"))
+                    .contains("authentication failed");
             String password = run.scenario.secret("etcd-login-orders", "password");
             assertThat(run.in(
                             "etcd-0",
@@ -160,11 +167,13 @@ class BackupNodesTest {
             run.succeeds("--now");
             assertThat(run.succeeds("--now --test"))
                     .as("an emptied cluster does not push out its data")
-                    .containsPattern(time + " .*never expires");
+                    .containsPattern(time + " .*never expires")
+                    .containsPattern("the data has halved since the backup of " + time + ".*at\\(\"" + time);
 
             run.loseNamespace();
             run.scenario.start(
                     cache.restoredFrom(STORE.of("production", "cache").at(time)).yaml());
+            assertThat(run.preview()).startsWith(time).contains("the bucket has later data");
             for (int i = 0; i < 3; i++) {
                 assertThat(run.in("cache-" + i, read)).isEqualTo(data).startsWith("20000 ");
             }
@@ -193,11 +202,11 @@ class BackupNodesTest {
             run.in("zookeeper-0", "bash -c 'printf \"create /orders/%s\\n\" {1..50} | zkCli.sh'");
             String data = run.in("zookeeper-0", read);
             String time = run.backUp();
+            run.in("zookeeper-0", "zkCli.sh create /orders/later");
 
             run.loseNamespace();
-            run.scenario.start(zooKeeper
-                    .restoredFrom(STORE.of("production", "zookeeper").at(time))
-                    .yaml());
+            run.scenario.start(zooKeeper.restoredFrom(run.printedCall()).yaml());
+            run.restoredAllUpTo(time);
             for (int i = 0; i < 3; i++) {
                 assertThat(run.in("zookeeper-" + i, read)).isEqualTo(data).hasLineCount(51);
             }
@@ -216,6 +225,7 @@ class BackupNodesTest {
                 .racks("r1", "r2")
                 .memory("2Gi")
                 .secure()
+                .login("orders")
                 .tls("own-tls")
                 .adminPassword("own-admin", "password")
                 .backup(STORE);
@@ -232,12 +242,20 @@ class BackupNodesTest {
             run.in("cassandra-dc1-r1-0", "cqlsh --request-timeout=60 -e \"" + write + "\"");
             String data = run.in("cassandra-dc1-r1-0", read);
             String time = run.backUp();
+            run.in("cassandra-dc1-r1-0", "cqlsh --request-timeout=60 -e 'INSERT INTO shop.orders (id) VALUES (90)'");
+            String oldPassword = run.scenario.secret("cassandra-login-orders", "password");
 
             run.loseNamespace();
             createOwnSecrets(run.scenario, cassandra, "new%word%%2");
-            run.scenario.start(cassandra
-                    .restoredFrom(STORE.of("production", "cassandra").at(time))
-                    .yaml());
+            run.scenario.start(cassandra.restoredFrom(run.printedCall()).yaml());
+            run.restoredAllUpTo(time);
+            String logIn = "cqlsh -u orders --password=%s -e 'SELECT now() FROM system.local' 2>&1 || true";
+            assertThat(run.in("cassandra-dc1-r1-0", logIn.formatted(oldPassword)))
+                    .contains("are incorrect");
+            assertThat(run.in(
+                            "cassandra-dc1-r1-0",
+                            logIn.formatted(run.scenario.secret("cassandra-login-orders", "password"))))
+                    .contains("(1 rows)");
             assertThat(run.in("cassandra-dc1-r2-0", read)).isEqualTo(data).contains("(90 rows)");
             run.failsItsTest("cassandra/catalog/data", UNREADABLE);
         }
@@ -262,11 +280,12 @@ class BackupNodesTest {
         RabbitMqStack rabbitMq = StatefulStack.rabbitmq("rabbitmq")
                 .namespace("production")
                 .secure()
+                .login("orders")
                 .definitionsBackup(STORE);
         String read =
                 "sh -c 'rabbitmqctl -q list_queues -p shop name type policy; rabbitmqctl -q list_bindings -p shop; rabbitmqctl -q list_policies -p shop' | sort";
         try (BackupRun run = new BackupRun("rabbitmq")) {
-            run.scenario.start(rabbitMq.yaml());
+            run.scenario.start(rabbitMq.login("former").yaml());
             run.scenario.file("definitions.json", """
                     {"vhosts": [{"name": "shop"}],
                      "queues": [{"vhost": "shop", "name": "orders", "durable": true, "auto_delete": false, "arguments": {"x-queue-type": "quorum"}}],
@@ -281,11 +300,15 @@ class BackupNodesTest {
                     () -> assertThat(run.in("rabbitmq-0", read)).contains("orders\tquorum\tshort", "order.*"));
             String data = run.in("rabbitmq-0", read);
             String time = run.backUp();
+            run.in("rabbitmq-0", "rabbitmqctl clear_policy -p shop short");
+            List<String> oldLogins = List.of(logIn(run, "orders"), logIn(run, "former"));
 
             run.loseNamespace();
-            run.scenario.start(rabbitMq.definitionsRestoredFrom(
-                            STORE.of("production", "rabbitmq").at(time))
-                    .yaml());
+            run.scenario.start(
+                    rabbitMq.definitionsRestoredFrom(run.printedCall()).yaml());
+            run.restoredAllUpTo(time);
+            oldLogins.forEach(logIn -> assertThat(run.in("rabbitmq-0", logIn)).contains("failed to authenticate"));
+            assertThat(run.in("rabbitmq-0", logIn(run, "orders"))).contains("Success");
             run.scenario.eventually(
                     "the definitions are back",
                     () -> assertThat(run.in("rabbitmq-1", read)).isEqualTo(data));
@@ -349,6 +372,12 @@ class BackupNodesTest {
         }
     }
 
+    /** Returns the command that tries a login's current password. */
+    private static String logIn(BackupRun run, String login) {
+        return "rabbitmqctl authenticate_user -- " + login + " "
+                + run.scenario.secret("rabbitmq-login-" + login, "password") + " 2>&1 || true";
+    }
+
     private static void restoreIsRefused(BackupRun run, String evidence) {
         run.scenario.eventually(
                 "the Job refuses",
@@ -378,9 +407,11 @@ class BackupNodesTest {
             String data = run.in("search-0", read);
             run.succeeds("--now");
             String time = run.backUp();
+            run.in("search-0", curl + "orders/_doc?refresh -d '{\"number\": 12}'");
 
             run.loseNamespace();
-            directory.start(search.restoredFrom(STORE.of("production", "search").at(time)));
+            directory.start(search.restoredFrom(run.printedCall()));
+            run.restoredAllUpTo(time);
             assertThat(run.in("search-1", read)).isEqualTo(data).contains("\"number\":11");
             run.failsItsTest(directory::damage, "shards cannot be restored");
         }

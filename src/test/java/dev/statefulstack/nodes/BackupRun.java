@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.plan.Backup;
+import dev.statefulstack.plan.BackupSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,8 @@ final class BackupRun implements AutoCloseable {
             "kubectl -n production create secret generic s3-keys --from-literal=access-key-id=test --from-literal=secret-access-key=test-secret";
     private static final String CA = "kubectl -n production create secret generic s3-ca --from-file=s3/ca.crt\n";
     private static final Pattern RESTORE =
-            Pattern.compile("restore: \\.\\w+\\(store\\.of\\(\"production\", \"[a-z-]+\"\\)\\.at\\(\"([^\"]+)\"\\)");
+            Pattern.compile("  restore: \\.\\w+\\(store\\.of\\(\"production\", \"([a-z-]+)\"\\)"
+                    + "\\.(?:toTheEnd\\(\\)|at\\(\"([^\"]+)\"\\))(?:\\.history\\(\"([^\"]+)\"\\))?\\)\n");
 
     final Scenario scenario;
     private final Process server;
@@ -73,9 +75,38 @@ final class BackupRun implements AutoCloseable {
     }
 
     static String newest(String list) {
-        Matcher line = RESTORE.matcher(list);
-        assertThat(line.find()).as(list).isTrue();
-        return line.group(1);
+        List<String> times = times(list);
+        assertThat(times).as(list).isNotEmpty();
+        return times.get(times.size() - 1);
+    }
+
+    /** Returns the source of the call that a list recommends. */
+    static BackupSource printedCall(String list) {
+        Matcher call = RESTORE.matcher(list);
+        assertThat(call.find()).as(list).isTrue();
+        BackupSource source = STORE.of("production", call.group(1));
+        source = call.group(2) == null ? source.toTheEnd() : source.at(call.group(2));
+        return call.group(3) == null ? source : source.history(call.group(3));
+    }
+
+    /** Lists the backups, and returns the source of the recommended call. */
+    BackupSource printedCall() {
+        return printedCall(succeeds(""));
+    }
+
+    /** Returns what {@code apply} has said before the last restore, from its time on. */
+    String preview() {
+        String log = scenario.type("cat apply.log");
+        assertThat(log).contains("is restored up to ").doesNotContain("unknown up to which time");
+        return log.replaceFirst("(?s).*is restored up to (.*?)\n *[0-9]+:[0-9]+ .*", "$1");
+    }
+
+    /** Checks that {@code apply} has announced this time as that of the bucket's newest data. */
+    void restoredAllUpTo(String time) {
+        assertThat(preview())
+                .startsWith(time)
+                .contains("the bucket has no later data")
+                .doesNotContain("warning");
     }
 
     /** Deletes the namespace with its volumes and passwords. Only the store's Secrets come back. */

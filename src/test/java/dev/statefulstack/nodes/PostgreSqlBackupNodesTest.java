@@ -82,7 +82,9 @@ class PostgreSqlBackupNodesTest {
                 assertThat(rows(run, "shop-" + i)).isEqualTo("2000|2001000");
             }
             String list = run.succeeds("");
-            assertThat(list).as("the copy has a history of its own").contains("  history  ", ".history(");
+            assertThat(list)
+                    .as("the copy has a history of its own")
+                    .contains("  history  ", "began with a restore up to " + time);
 
             run.withoutStore(() -> {
                 writeSegments(run, "shop-0", 2001, 2003);
@@ -113,8 +115,8 @@ class PostgreSqlBackupNodesTest {
                 .replicas(1);
         BackupSource source = STORE.of("production", "shop");
         try (BackupRun run = new BackupRun("postgresql")) {
-            run.scenario.start(
-                    OpenShiftNodesTest.yaml(SHOP.replicas(1).storage("256Mi").backup(STORE)));
+            run.scenario.start(OpenShiftNodesTest.yaml(
+                    SHOP.replicas(1).storage("256Mi").login("orders").backup(STORE)));
             sql(run, "shop-0", "CREATE TABLE orders (id int PRIMARY KEY)");
             String first = BackupRun.newest(run.succeeds(""));
             String waiting = "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'";
@@ -130,12 +132,25 @@ class PostgreSqlBackupNodesTest {
             // Only the agent commits after this time.
             String idle =
                     run.scenario.type("sleep 2; date -u +%FT%TZ; sleep 62").strip();
-            run.succeeds("--test");
+            BackupSource printed = BackupRun.printedCall(run.succeeds("--test"));
 
-            for (BackupSource choice : List.of(source.at(idle), source.toTheEnd())) {
+            for (BackupSource choice : List.of(source.at(idle), printed)) {
                 run.loseNamespace();
                 run.scenario.start(OpenShiftNodesTest.yaml(copy.restoredFrom(choice)));
-                assertThat(rows(run, "copy-0")).isEqualTo("20|210");
+                assertThat(rows(run, "copy-0"))
+                        .as("with the writes after the last backup")
+                        .isEqualTo("20|210");
+                assertThat(run.preview())
+                        .containsPattern(
+                                choice.equals(printed)
+                                        ? "has no later data"
+                                        : "(?s)^" + idle + ".*has later data.*toTheEnd");
+                assertThat(sql(
+                                run,
+                                "copy-0",
+                                "SELECT rolcanlogin, rolpassword FROM pg_authid WHERE rolname = 'orders'"))
+                        .as("a login that only the source declares")
+                        .isEqualTo("f|");
             }
             fails(run, copy.restoredFrom(source.at("2020-01-01T00:00:00Z")), "no backup from before 2020");
             List<String> archive = run.objects("shop/pgbackrest/archive").stream()

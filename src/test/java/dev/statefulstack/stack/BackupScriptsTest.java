@@ -124,6 +124,26 @@ class BackupScriptsTest {
         assertThat(run(postgreSql(AMAZON), "", podIdentity)).isEmpty();
     }
 
+    /** The two histories are equal as floating-point numbers. */
+    @ParameterizedTest
+    @CsvSource({
+        "none, echo end 18 -, archive 7588000000000000001 t2 end 18 -",
+        "failed@t3, echo end 18 -, archive 7588000000000000001 t1 end 18 -",
+        "failed@t3, echo end 18 gap, archive 7588000000000000001 t2 end 18 gap",
+        "none, exit 1, ''"
+    })
+    void theEndIsReachedFromABackupThatHasNotFailed(String test, String archive, String line)
+            throws IOException, InterruptedException {
+        String said = run(postgreSql(AMAZON), "", """
+                archive_end() { if [ "$1" = 3F ]; then echo other; else %s; fi; }
+                list_archives 't1 7588000000000000001 1F 9 none no
+                t2 7588000000000000001 2F 9 %s no
+                t3 7588000000000000002 3F 9 none no'
+                """.formatted(archive, test));
+
+        assertThat(said).isEqualTo((line + "\narchive 7588000000000000002 t3 other").strip());
+    }
+
     /** @param tags of the oldest of three backups */
     @ParameterizedTest
     @CsvSource({

@@ -4,7 +4,6 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.backups.Backups;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +21,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "backups",
         description = {
-            "Lists each stack's backups with their restore tests, and prints the call that restores the newest.",
+            "Lists each stack's backups with their restore tests, and prints the call that restores the most data.",
             "Runs Jobs with your kubectl. An empty cluster needs only the Secret of the store."
         },
         mixinStandardHelpOptions = true,
@@ -114,10 +113,7 @@ final class BackupsCommand implements Callable<Integer> {
 
     private static boolean report(Backups backups, Backups.Result result, Commands commands) {
         if (!result.isSuccess()) {
-            String text = result.text().strip();
-            int error = ("\n" + text).lastIndexOf("\nerror: ");
-            commands.failure.println(Printable.text("backups: " + backups + ": "
-                    + Redactor.text(error < 0 ? text : text.substring(error + "error: ".length()))));
+            commands.failure.println(Printable.text("backups: " + backups + ": " + result.problem()));
         }
         return result.isSuccess();
     }

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.model.manifest;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.Names;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,6 +11,8 @@ import java.util.regex.Pattern;
 @Internal
 public record BackupSettingsFile(String text) {
     private static final Pattern STORE = Pattern.compile("(?ms)^store_settings\\(\\) \\{$(.*?)^}$");
+
+    private static final Pattern RESTORE = Pattern.compile("(?ms)^wanted_time=.*?^}$");
 
     /** The text is empty if the ConfigMap has no such file. */
     public static BackupSettingsFile in(Document configMap) {
@@ -34,6 +37,18 @@ public record BackupSettingsFile(String text) {
     /** The time that the stack is restored to; empty for none. */
     public String restoreTime() {
         return value(text, "wanted_time");
+    }
+
+    /** The lines that choose what the stack is restored from; empty without a restore. */
+    public String restore() {
+        Matcher lines = RESTORE.matcher(text);
+        return lines.find() ? lines.group() : "";
+    }
+
+    /** The namespace and the name of the stack whose backups are restored; both are empty without a restore. */
+    public List<String> sourceStack() {
+        List<String> parts = List.of(("/" + value(restore(), "path")).split("/", -1));
+        return parts.subList(parts.size() - 2, parts.size());
     }
 
     private static String value(String lines, String name) {

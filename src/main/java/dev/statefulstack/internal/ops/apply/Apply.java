@@ -5,6 +5,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.ops.backups.RestorePreview;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
@@ -91,6 +92,7 @@ public final class Apply {
         }
         check(secrets);
         certificates.check();
+        RestorePreview.print(target.documents(), survey.objects().documents(), cluster, out);
         out.print(suspension.text(hasSteps(proposal, secrets)));
         out.flush();
         if (!user.approves()) {

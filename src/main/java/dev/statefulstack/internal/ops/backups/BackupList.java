@@ -1,27 +1,52 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.plan.Names;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The backups of one stack, as {@code backup.sh list} prints them.
  *
  * @param method the option that restores this system
  * @param entries the oldest first
+ * @param archives by history
+ * @param chosen the backup that a restore would start from; null unless the list is that of a source
  */
-record BackupList(String namespace, String stack, String location, String method, List<Entry> entries) {
+record BackupList(
+        String namespace,
+        String stack,
+        String location,
+        String method,
+        List<Entry> entries,
+        Map<String, History.Archive> archives,
+        @Nullable Entry chosen) {
     private static final String PASSED = "passed@";
 
     /**
      * @param test {@code none}, or {@code passed} or {@code failed} with an at sign and the time
      * @param heldUntil the time before which it does not expire; empty for none
+     * @param version that of the servers; empty if it is unknown
+     * @param origin the history and the time that its cluster was restored from, with an at sign; empty for none
      */
-    record Entry(String time, String history, long bytes, String test, boolean isKept, String heldUntil) {
+    record Entry(
+            String time,
+            String history,
+            long bytes,
+            String test,
+            boolean isKept,
+            String heldUntil,
+            String version,
+            String origin) {
         String retention() {
             return isKept ? "; never expires" : heldUntil.isEmpty() ? "" : "; kept until " + heldUntil;
+        }
+
+        boolean hasFailed() {
+            return test.startsWith("failed");
         }
     }
 
@@ -29,7 +54,9 @@ record BackupList(String namespace, String stack, String location, String method
         String location = "";
         String method = "";
         List<Entry> entries = new ArrayList<>();
-        for (String line : log.lines().toList()) {
+        Map<String, History.Archive> archives = new HashMap<>();
+        List<String> lines = log.lines().toList();
+        for (String line : lines) {
             String[] words = line.split(" ", -1);
             if (words.length == 3 && words[0].equals("location")) {
                 location = words[1];
@@ -41,10 +68,37 @@ record BackupList(String namespace, String stack, String location, String method
                         Long.parseLong(words[4]),
                         words[5],
                         words[6].equals("yes"),
-                        words.length > 9 && !words[9].equals("-") ? words[9] : ""));
+                        optional(words, 9),
+                        optional(words, 10),
+                        optional(words, 11)));
+                // A ref with this ending is a label of pgBackRest. The scripts of older manifests do not list its
+                // archive.
+                if (words[3].endsWith("F")) {
+                    archives.putIfAbsent(words[2], History.Archive.UNKNOWN);
+                }
+            } else if (words.length >= 6 && words[0].equals("archive")) {
+                archives.put(
+                        words[1],
+                        new History.Archive(
+                                words[2],
+                                isTime(words[3]) ? words[3] : "",
+                                optional(words, 4),
+                                !optional(words, 5).isEmpty()));
             }
         }
-        return new BackupList(namespace, stack, location, method, entries);
+        Entry chosen = entries.stream()
+                .filter(entry -> lines.contains("chosen " + entry.time() + " " + entry.history()))
+                .findFirst()
+                .orElse(null);
+        return new BackupList(namespace, stack, location, method, entries, archives, chosen);
+    }
+
+    private static String optional(String[] words, int index) {
+        return index >= words.length || words[index].matches("-|unknown") ? "" : words[index];
+    }
+
+    private static boolean isTime(String word) {
+        return word.matches("[0-9-]{10}T[0-9:]{8}Z");
     }
 
     /** Whether the log has the line that each list starts with. */
@@ -67,37 +121,63 @@ record BackupList(String namespace, String stack, String location, String method
         return start.length() == time.length() && time.compareTo(start) >= 0;
     }
 
-    String text() {
-        StringBuilder text = new StringBuilder(
-                namespace + "/" + stack + ": " + Counts.of(entries.size(), "backup") + " in " + location + "\n");
-        if (entries.isEmpty()) {
-            return text.toString();
-        }
-        boolean hasHistories = entries.stream().map(Entry::history).distinct().count() > 1;
-        int width = entries.stream()
-                .mapToInt(entry -> entry.history().length())
-                .max()
-                .orElse(0);
-        String row = "  %-20s  %9s  " + (hasHistories ? "%-" + Math.max(width, 7) + "s  " : "%.0s") + "%s\n";
-        text.append(String.format(Locale.ROOT, row, "time", "size", "history", "restore test"));
-        Entry best = null;
-        for (Entry entry : entries) {
-            String test = entry.test().equals("none") ? "-" : entry.test().replace('@', ' ');
-            text.append(String.format(
-                    Locale.ROOT, row, entry.time(), size(entry.bytes()), entry.history(), test + entry.retention()));
-            best = entry.test().startsWith("failed") ? best : entry;
-        }
-        if (best != null) {
-            text.append("  restore: ." + method + "(store.of(\"" + namespace + "\", \"" + stack + "\").at(\""
-                    + best.time() + "\")" + (hasHistories ? ".history(\"" + best.history() + "\")" : "") + ")\n");
-        }
-        return text.toString();
+    /** Returns the histories, the one with the newest data first. */
+    List<History> histories() {
+        return entries.stream()
+                .map(Entry::history)
+                .distinct()
+                .map(this::history)
+                .sorted(Comparator.comparing(History::reach).reversed())
+                .toList();
     }
 
-    private static String size(long bytes) {
-        int unit = Math.min(4, (63 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10);
-        return unit == 0
-                ? bytes + " B"
-                : String.format(Locale.ROOT, "%.1f %ciB", (double) bytes / (1L << (10 * unit)), " KMGT".charAt(unit));
+    /** @param name that of an entry's history */
+    History history(String name) {
+        return new History(
+                name,
+                entries.stream().filter(entry -> entry.history().equals(name)).toList(),
+                archives.get(name));
+    }
+
+    /** Whether calls must name the history. The end of an archive needs it, because a restored cluster starts a newer history. */
+    boolean needsName(History history) {
+        return history.archive() != null || history.entries().size() < entries.size();
+    }
+
+    /** Returns the Java call that restores this point. */
+    String call(History.Point point) {
+        return "." + method + "(store.of(\"" + namespace + "\", \"" + stack + "\")"
+                + (point.isEnd() ? ".toTheEnd()" : ".at(\"" + point.time() + "\")")
+                + (needsName(point.history()) ? ".history(\"" + point.history().name() + "\")" : "") + ")";
+    }
+
+    /** Returns a warning for each sign that older backups have data that this point lacks. */
+    List<String> losses(History.Point point) {
+        List<String> warnings = new ArrayList<>();
+        Entry own = point.history().entries().stream()
+                .filter(entry -> isSince(point.time(), entry.time()))
+                .reduce(point.history().entries().get(0), (older, newer) -> newer);
+        for (History source : histories()) {
+            String fork = own.origin().startsWith(source.name() + "@")
+                    ? own.origin().substring(source.name().length() + 1)
+                    : "";
+            History.Point best = source.best();
+            if (best != null && isTime(fork) && !isSince(fork, best.time())) {
+                warnings.add("warning: this history began with a restore up to " + fork
+                        + ", and lacks what its source wrote until " + best.time() + ". To restore the source instead: "
+                        + call(best));
+            }
+        }
+        entries.stream()
+                .filter(entry ->
+                        !entry.hasFailed() && !isSince(entry.time(), own.time()) && entry.bytes() > 2 * own.bytes())
+                .reduce((older, newer) -> newer)
+                .ifPresent(larger -> {
+                    History history = history(larger.history());
+                    History.Point best = larger.equals(history.newest()) ? history.best() : null;
+                    warnings.add("warning: the data has halved since the backup of " + larger.time()
+                            + ". If that was a loss: " + call(best == null ? history.at(larger.time()) : best));
+                });
+        return warnings;
     }
 }

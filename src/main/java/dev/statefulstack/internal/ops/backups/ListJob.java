@@ -16,12 +16,38 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Job that lists a stack's backups, with a copy of its scripts. It needs nothing of the stack but the Secrets of the store, so it
- * also runs in an empty cluster.
+ * The Job that lists a stack's backups or those of its source, with a copy of its scripts. It needs nothing of the stack but the Secrets
+ * of the store, so it also runs in an empty cluster.
  */
 record ListJob(MapNode job, MapNode scripts) {
     /** In case the command is killed before it deletes the Job, which owns the ConfigMap. */
     private static final int SECONDS = 600;
+
+    /** The fields that the Job takes from the reader's container. */
+    private static final List<String> KEPT =
+            List.of("name", "image", "imagePullPolicy", "securityContext", "terminationMessagePolicy");
+
+    /** Where a stack backs up to, or what it is restored from. */
+    enum Store {
+        OWN("list", BackupPaths.STORE),
+        SOURCE("preview", BackupPaths.SOURCE);
+
+        private final String command;
+        private final String secrets;
+
+        Store(String command, String secrets) {
+            this.command = command;
+            this.secrets = secrets;
+        }
+
+        /** Leaves out the Secrets of the other store, which may not exist yet. */
+        private boolean needs(Node mount) {
+            String path = Nodes.text(mount, "mountPath");
+            return path.startsWith(secrets + "/")
+                    || (Nodes.text(mount, "name").startsWith(BackupPaths.VOLUME)
+                            && !path.startsWith(BackupPaths.STORE + "/"));
+        }
+    }
 
     /** Returns the ConfigMap as a dependent of the Job with this UID, so that Kubernetes deletes both. */
     MapNode configMapOf(String uid) {
@@ -38,34 +64,54 @@ record ListJob(MapNode job, MapNode scripts) {
         return scripts.with("metadata", name.withEntry("ownerReferences", new ListNode(List.of(owner))));
     }
 
-    /** The Job and its ConfigMap both get this name. */
-    static ListJob of(Workload cronJob, List<Document> documents, String name) {
-        MapNode pod = (MapNode) Objects.requireNonNull(cronJob.template().get("spec"));
-        MapNode scripts = Objects.requireNonNull(Nodes.named(cronJob.volumes(), BackupPaths.SCRIPTS_VOLUME));
-        Document configMap =
-                find(documents, "ConfigMap", cronJob.namespace(), Nodes.text(scripts, "configMap", "name"));
+    MapNode pod() {
+        return (MapNode) Objects.requireNonNull(Nodes.find(job, "spec", "template", "spec"));
+    }
+
+    /**
+     * @param reader a CronJob, Job or StatefulSet whose first container can read the store
+     * @param name that of the Job and of its ConfigMap
+     */
+    static ListJob of(Workload reader, Store store, List<Document> documents, String name) {
+        MapNode pod = (MapNode) Objects.requireNonNull(reader.template().get("spec"));
+        MapNode scripts = Objects.requireNonNull(Nodes.named(reader.volumes(), BackupPaths.SCRIPTS_VOLUME));
+        Document configMap = find(documents, "ConfigMap", reader.namespace(), Nodes.text(scripts, "configMap", "name"));
         if (configMap == null) {
-            throw new UnusableInputException("the manifests lack the ConfigMap of " + cronJob.document()
+            throw new UnusableInputException("the manifests lack the ConfigMap of " + reader.document()
                     + "\n  fix: name all manifests of the stack");
         }
-        List<Node> volumes = new ArrayList<>(named(pod, "volumes", BackupPaths.VOLUME));
+        MapNode original = reader.containers().get(0);
+        List<Node> mounts = Nodes.items(original, "volumeMounts").stream()
+                .filter(store::needs)
+                .toList();
+        List<Node> volumes = new ArrayList<>(reader.volumes());
+        volumes.removeIf(volume ->
+                mounts.stream().noneMatch(mount -> Nodes.text(mount, "name").equals(Nodes.text(volume, "name"))));
         volumes.set(volumes.indexOf(scripts), scripts.with("configMap", map("name", text(name))));
-        MapNode container = cronJob.containers().get(0);
-        container = container
-                .with("args", new ListNode(List.of(text("list"))))
-                .with("env", null)
-                .with(
-                        "resources",
-                        map(
-                                "requests",
-                                map("cpu", text("100m"), "memory", text("256Mi")),
-                                "limits",
-                                map("memory", text("256Mi"))))
-                .with("volumeMounts", new ListNode(named(container, "volumeMounts", BackupPaths.VOLUME)));
+        MapNode resources = resources(original);
+        MapNode container = new MapNode(original.entries().stream()
+                        .filter(entry -> KEPT.contains(entry.key().text()))
+                        .toList())
+                .withEntry(
+                        "command",
+                        new ListNode(List.of(text(BackupPaths.BUSYBOX), text("sh"), text(BackupPaths.SCRIPT))))
+                .withEntry("args", new ListNode(List.of(text(store.command))))
+                .withEntry("resources", resources)
+                .withEntry("volumeMounts", new ListNode(mounts));
+        List<Node> copies = reader.initContainers().stream()
+                .filter(each -> Nodes.text(each, "name").startsWith("copy-" + BackupPaths.VOLUME))
+                .<Node>map(each -> each.with("resources", resources))
+                .toList();
         pod = pod.with("volumes", new ListNode(volumes))
-                .with("initContainers", new ListNode(named(pod, "initContainers", "copy-" + BackupPaths.VOLUME)))
-                .with("containers", new ListNode(List.of(container)));
-        if (find(documents, "ServiceAccount", cronJob.namespace(), Nodes.text(pod, "serviceAccountName")) != null
+                .with("initContainers", new ListNode(copies))
+                .with("containers", new ListNode(List.of(container)))
+                .with("topologySpreadConstraints", null)
+                .with("automountServiceAccountToken", ScalarNode.bool(false))
+                .withEntry("restartPolicy", text("Never"));
+        if (reader.isStatefulSet() && pod.get("affinity") instanceof MapNode affinity) {
+            pod = pod.with("affinity", affinity.with("podAntiAffinity", null));
+        }
+        if (find(documents, "ServiceAccount", reader.namespace(), Nodes.text(pod, "serviceAccountName")) != null
                 && hasKeys(volumes)) {
             pod = pod.with("serviceAccountName", null);
         }
@@ -78,7 +124,7 @@ record ListJob(MapNode job, MapNode scripts) {
                 "ttlSecondsAfterFinished",
                 number(SECONDS),
                 "template",
-                cronJob.template().with("spec", pod).with("metadata", withoutInstance(cronJob)));
+                reader.template().with("spec", pod).with("metadata", podMetadata(reader)));
         return new ListJob(
                 map("apiVersion", text("batch/v1"), "kind", text("Job"), "metadata", metadata, "spec", spec),
                 configMap.root());
@@ -89,11 +135,28 @@ record ListJob(MapNode job, MapNode scripts) {
         return volumes.stream().anyMatch(volume -> Nodes.text(volume, "name").endsWith("access-key-id"));
     }
 
-    /** doctor must not take this pod for a backup of the stack. */
-    private static MapNode withoutInstance(Workload cronJob) {
-        MapNode metadata = (MapNode) Objects.requireNonNull(cronJob.template().get("metadata"));
-        return metadata.with(
-                "labels", ((MapNode) Objects.requireNonNull(metadata.get("labels"))).with(Labels.INSTANCE, null));
+    /** Keeps a CPU limit, which a ResourceQuota may demand. */
+    private static MapNode resources(MapNode container) {
+        Node limit = Nodes.find(container, "resources", "limits", "cpu");
+        Node request = limit == null ? text("100m") : Nodes.find(container, "resources", "requests", "cpu");
+        MapNode memory = map("memory", text("256Mi"));
+        return map("requests", memory.withEntry("cpu", request), "limits", memory.withEntry("cpu", limit));
+    }
+
+    /** No selector may take this pod for a member, and doctor must not take it for a backup of the stack. */
+    private static MapNode podMetadata(Workload reader) {
+        MapNode metadata = (MapNode) Objects.requireNonNull(reader.template().get("metadata"));
+        MapNode labels = ((MapNode) Objects.requireNonNull(metadata.get("labels"))).with(Labels.INSTANCE, null);
+        if (!reader.isStatefulSet()) {
+            return metadata.with("labels", labels);
+        }
+        for (String key : reader.selector().keySet()) {
+            labels = labels.with(key, null);
+        }
+        return map(
+                "labels",
+                labels.with(Labels.MANAGED_BY, null)
+                        .withEntry(Labels.NAME, text(reader.podLabels().get(Labels.NAME) + "-" + BackupPaths.RESTORE)));
     }
 
     private static @Nullable Document find(List<Document> documents, String kind, String namespace, String name) {
@@ -103,12 +166,6 @@ record ListJob(MapNode job, MapNode scripts) {
                         && each.name().equals(name))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static List<Node> named(MapNode parent, String list, String prefix) {
-        return Nodes.items(parent, list).stream()
-                .filter(item -> Nodes.text(item, "name").startsWith(prefix))
-                .toList();
     }
 
     private static Node text(String text) {

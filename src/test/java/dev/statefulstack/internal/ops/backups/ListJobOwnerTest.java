@@ -29,7 +29,8 @@ class ListJobOwnerTest {
                 .findFirst()
                 .orElseThrow();
 
-        MapNode scripts = ListJob.of(new Workload(cronJob), documents, "list").configMapOf("42");
+        MapNode scripts = ListJob.of(new Workload(cronJob), ListJob.Store.OWN, documents, "list")
+                .configMapOf("42");
 
         assertThat(Nodes.maps(scripts, "metadata", "ownerReferences"))
                 .extracting(owner -> Nodes.strings(owner))

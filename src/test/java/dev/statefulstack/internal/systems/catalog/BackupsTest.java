@@ -130,6 +130,19 @@ class BackupsTest {
         assertThat(between(restored(plain), plain).of(Effect.FAILING)).isEmpty();
     }
 
+    /** A completed Job would leave the restored servers with the source's logins, and without a backup. */
+    @Test
+    void aRestoreRunsEachJobAgain() {
+        assertThat(jobs(restored(backedUp(plain, STORE)))).doesNotContainAnyElementsOf(jobs(backedUp(plain, STORE)));
+    }
+
+    private static List<String> jobs(ServerBase<?> stack) {
+        return documents(stack.yaml()).stream()
+                .filter(each -> each.kind().equals("Job"))
+                .map(Document::name)
+                .toList();
+    }
+
     @Test
     void thePassphraseIsGeneratedUnlessARestoreNeedsIt() {
         SecretPlan forBackup =

@@ -1,0 +1,75 @@
+package dev.statefulstack.internal.ops.backups;
+
+import dev.statefulstack.internal.ops.backups.BackupList.Entry;
+import dev.statefulstack.internal.ops.backups.History.Point;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Says up to which time a restore goes, and whether the bucket has later data. */
+final class RestoreText {
+    private RestoreText() {}
+
+    /**
+     * @param chosen the backup that the restore starts from
+     * @param wanted the time of {@code .at}; empty for {@code .toTheEnd()}
+     */
+    static String of(String stack, BackupList list, Entry chosen, String wanted) {
+        History history = list.history(chosen.history());
+        Point point = history.archive() == null
+                ? history.at(chosen.time())
+                : wanted.isEmpty() ? new Point(history, history.reach(), true) : history.at(wanted);
+        String version = history.version(chosen);
+        List<String> lines = new ArrayList<>();
+        lines.add(stack + " is restored up to "
+                + (point.isEnd() && history.isArchiveUnknown() ? "the end of the WAL archive" : point.time()) + ".");
+        lines.add("from the backup of " + chosen.time() + " in " + list.location()
+                + (list.needsName(history) ? ", history " + history.name() : "")
+                + (version.isEmpty() ? "" : ", version " + version));
+        if (chosen.hasFailed()) {
+            lines.add("warning: this backup has failed its restore test");
+        }
+        // A recovery to a time needs a commit after it.
+        boolean isBeyond = !point.isEnd()
+                && !point.time().equals(chosen.time())
+                && !history.isArchiveUnknown()
+                && point.time().compareTo(history.reach()) >= 0;
+        Point best = history.best();
+        if (isBeyond || (point.isEnd() && history.hasGap())) {
+            lines.add("warning: the WAL archive "
+                    + (history.hasGap()
+                            ? "has a gap after " + history.reach() + ", so the restore fails"
+                            : "ends at " + history.reach()
+                                    + ", so the restore fails until the source archives a later commit")
+                    + (best == null ? "" : ". To restore what it has: " + list.call(best)));
+        }
+        List<String> warnings = new ArrayList<>();
+        list.histories().stream()
+                .map(each -> laterData(list, each, point))
+                .filter(line -> !line.isEmpty())
+                .forEach(warnings::add);
+        warnings.addAll(list.losses(point));
+        lines.addAll(warnings.isEmpty() ? List.of("the bucket has no later data") : warnings);
+        return String.join("\n  ", lines) + "\n";
+    }
+
+    /** Returns an empty string only if the history certainly has nothing after the point. */
+    private static String laterData(BackupList list, History history, Point point) {
+        boolean isOwn = history.name().equals(point.history().name());
+        String holder = isOwn ? "the bucket" : "the history " + history.name();
+        Point best = history.best();
+        if (best != null && best.time().compareTo(point.time()) > 0) {
+            return "warning: " + holder + " has later data, until " + best.time()
+                    + (history.isArchiveUnknown() ? " at least" : "") + ". To restore that: " + list.call(best);
+        }
+        if (history.isArchiveUnknown()) {
+            return "warning: " + holder + " may have later data: its WAL archive cannot be read";
+        }
+        if (history.hasGap()) {
+            return "warning: " + holder + " has WAL after a gap at " + history.reach() + ", which cannot be replayed";
+        }
+        return history.reach().compareTo(point.time()) > 0
+                ? "warning: " + holder + " has later data, until " + history.reach()
+                        + ", whose backup has failed its restore test"
+                : "";
+    }
+}
