@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Manifests;
@@ -109,7 +110,7 @@ class PostgreSqlUpgradeNodesTest {
             assertThat(scenario.run(apply).out())
                     .contains("pg_upgrade took", "paused before step 3", "--delete-data --end-rollback");
             assertThat(scenario.type(pods)).isEqualTo(running);
-            String time = BackupRun.newest(run.succeeds(""));
+            BackupSource oldHistory = run.printedCall();
 
             Applies applies = new Applies(scenario);
             scenario.stage("a rollback after pg_upgrade", () -> {
@@ -141,13 +142,13 @@ class PostgreSqlUpgradeNodesTest {
                 applies.run();
             });
             isUpgraded(members, checksums, "shop-0", "shop-1", "shop-2");
-            run.succeeds("--test");
+            assertThat(run.succeeds("--test")).containsSubsequence("version 18, WAL", "version 17, WAL");
 
             PostgreSqlStack copy = older(StatefulStack.postgresql("copy"))
                     .namespace("production")
                     .replicas(1)
                     .cpu("100m")
-                    .restoredFrom(STORE.of("production", "shop").at(time));
+                    .restoredFrom(oldHistory);
             scenario.type("statefulstack apply --yes " + scenario.file("copy.yaml", copy.yaml()));
             hasData(new PostgreSqlMembers(scenario, "copy"), "17", checksums, "copy-0");
         }
