@@ -19,7 +19,11 @@ record Controllers(Store store, Servers servers) {
     void tick() {
         new Volumes(store).collect();
         servers.brokers.tick();
-        store.all("pod").forEach(pod -> setReady(pod, !servers.down.contains(name(pod))));
+        store.all("pod").forEach(pod -> setReady(pod, servers.runs(name(pod))));
+        servers.leaders.failOver(store.all("pod").stream()
+                .filter(pod -> isReady(pod) && !servers.disks.of(name(pod)).isEmpty())
+                .map(Store::name)
+                .toList());
         store.all("statefulset").forEach(this::reconcileSet);
         store.all("deployment").forEach(this::reconcileDeployment);
         store.all("job").forEach(this::run);

@@ -1,5 +1,6 @@
 package dev.statefulstack.sweep;
 
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Forwarding;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which member leads in a simulated cluster with one stack. At first, it is the one with the ordinal 1. */
+/** Which member leads in each stack of a simulated cluster. At first, it is the one with the ordinal 1. */
 final class Leaders {
     /** The real systems and their switchovers, with one role check for all. The real ones have their own tests. */
     static final Map<String, Administration> SYSTEMS = new TreeMap<>();
@@ -33,10 +34,23 @@ final class Leaders {
     /** How the leader has moved each time: {@code by command} or {@code by deletion}. */
     final List<String> moves = new ArrayList<>();
 
-    private String ordinal = "1";
+    private final Map<String, String> ordinals = new TreeMap<>();
+
+    private static String stack(String pod) {
+        return pod.substring(0, pod.indexOf('-'));
+    }
+
+    /** Elects another leader in each stack whose own is not among these ready members. */
+    void failOver(List<String> ready) {
+        for (String pod : ready) {
+            if (ready.stream().noneMatch(other -> stack(other).equals(stack(pod)) && leads(other))) {
+                ordinals.put(stack(pod), pod.substring(pod.lastIndexOf('-') + 1));
+            }
+        }
+    }
 
     boolean leads(String pod) {
-        return !pod.contains("sentinel") && pod.endsWith("-" + ordinal);
+        return !pod.contains("sentinel") && pod.endsWith("-" + ordinals.getOrDefault(stack(pod), "1"));
     }
 
     /** Returns null unless the command is about the leader. */
@@ -54,7 +68,7 @@ final class Leaders {
                             ? "Error: no leader endpoint given"
                             : "Error: Member " + pod + " is not the leader of cluster");
         }
-        ordinal = handover.group(1);
+        ordinals.put(stack(pod), handover.group(1));
         moves.add("by command");
         return SimulatedCluster.ok("done");
     }
@@ -62,7 +76,7 @@ final class Leaders {
     /** @param isReady whether clients notice it */
     void deleted(String pod, boolean isReady) {
         if (leads(pod)) {
-            ordinal = ordinal.equals("2") ? "1" : "2";
+            ordinals.put(stack(pod), pod.endsWith("-2") ? "1" : "2");
             if (isReady) {
                 moves.add("by deletion");
             }
@@ -93,6 +107,11 @@ final class Leaders {
         @Override
         public Handover handover() {
             return real.handover();
+        }
+
+        @Override
+        public Action rebalance(List<Workload> sets, List<String> leaving, Map<String, Integer> factors) {
+            return real.rebalance(sets, leaving, factors);
         }
 
         @Override

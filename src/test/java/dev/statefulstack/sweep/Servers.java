@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,6 +39,7 @@ final class Servers {
             set -> List.of(),
             set -> true));
 
+    private static final String END_OF_PROGRAM = "statefulstack-exit-code";
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");
     private static final Pattern DISRUPTS =
             Pattern.compile("member (add|remove)|switchover|move-leader|voting_config_exclusions\\?");
@@ -49,8 +50,8 @@ final class Servers {
     /** Pods that are ready, but outside their cluster. */
     final Set<String> cutOff = new TreeSet<>();
 
-    /** Pods whose servers have left their cluster on command. */
-    final Set<String> left = new TreeSet<>();
+    /** Whether the pods that start now stay {@link #down}. */
+    boolean startsSlowly;
 
     /** The commands that have changed a server, and the CronJobs of which a run has completed. */
     final Set<String> done = new TreeSet<>();
@@ -64,6 +65,8 @@ final class Servers {
     final Leaders leaders = new Leaders();
 
     final Brokers brokers;
+    final Disks disks;
+    final Membership membership;
 
     private final Store store;
     private final List<String> catalog = new ArrayList<>();
@@ -71,6 +74,8 @@ final class Servers {
     Servers(Store store) {
         this.store = store;
         brokers = new Brokers(store);
+        disks = new Disks(store);
+        membership = new Membership(store, disks);
     }
 
     Servers copy(Store other) {
@@ -81,6 +86,16 @@ final class Servers {
 
     void started(ObjectNode pod) {
         loaded.put(name(pod), secretsOf(pod));
+        disks.started(pod);
+        membership.started(name(pod));
+        if (startsSlowly) {
+            down.add(name(pod));
+        }
+    }
+
+    /** Whether the server in a pod can run. */
+    boolean runs(String pod) {
+        return !down.contains(pod) && disks.isUsableBy(pod);
     }
 
     /** Returns the current values of the Secrets that a pod names, by Secret and key. */
@@ -103,6 +118,7 @@ final class Servers {
     }
 
     void completed(ObjectNode job) {
+        disks.completed(job);
         String cronJob = text(job, "/metadata/ownerReferences/0/name");
         if (name(job).contains("-pg-")) {
             done.add("job/" + name(job) + " beside " + store.all("pod").size() + " pods");
@@ -136,6 +152,9 @@ final class Servers {
 
     Kube.Result exec(ObjectNode pod, String command, String input) {
         String name = name(pod);
+        if (command.contains(END_OF_PROGRAM)) {
+            return batch(pod, command);
+        }
         if (!canLogIn(name) && (command.startsWith("health ") || command.contains("user passwd"))) {
             return SimulatedCluster.error("Error: etcdserver: authentication failed");
         }
@@ -143,7 +162,7 @@ final class Servers {
             String set = text(pod, "/metadata/ownerReferences/0/name");
             long members = store.all("pod").stream()
                     .map(Store::name)
-                    .filter(other -> other.matches(set + "-[0-9]+") && !left.contains(other))
+                    .filter(other -> other.matches(set + "-[0-9]+") && !membership.hasLeft(other))
                     .count();
             boolean missesMember = members < Integer.parseInt(command.substring("health ".length()));
             return SimulatedCluster.ok(cutOff.contains(name) || missesMember ? "degraded" : "fine");
@@ -167,45 +186,38 @@ final class Servers {
         if (answer != null) {
             return SimulatedCluster.ok(answer);
         }
-        boolean isNew = done.add(name + ": " + command);
-        if (!isNew && command.contains("member add")) {
-            // etcd checks that all members are connected before it looks for the URL.
-            return SimulatedCluster.error("Error: etcdserver: unhealthy cluster");
-        }
-        if (LEAVES.matcher(command).find()) {
-            left.add(name);
+        done.add(name + ": " + command);
+        String refusal = membership.change(name, command);
+        if (!refusal.isEmpty()) {
+            return SimulatedCluster.error(refusal);
         }
         return SimulatedCluster.ok(command.startsWith("nodetool") ? "" : "done");
     }
 
+    /** Runs the questions that {@code status} asks in one call. */
+    private Kube.Result batch(ObjectNode pod, String command) {
+        return SimulatedCluster.ok(Stream.of(command.substring(command.indexOf("$? sh ") + "$? sh ".length())
+                        .split(" (?=role|health )"))
+                .map(program -> exec(pod, program, ""))
+                .map(result -> result.output() + "\n" + END_OF_PROGRAM + " " + result.exitCode() + "\n")
+                .collect(Collectors.joining()));
+    }
+
     /** Returns null unless the command only reads. */
     private String answer(String pod, String command) {
-        if (command.contains("member list")) {
-            return IntStream.range(0, 9)
-                    .filter(i -> has("member add etcd-" + i)
-                            || ((store.objects.containsKey("pod/etcd-" + i) || new Volumes(store).blocks("etcd-" + i))
-                                    && !has("member remove id" + i)))
-                    .mapToObj(i -> "id%d, started, %s, http://etcd-%1$d.etcd-headless.shop.svc.cluster.local:2380\n"
-                            .formatted(
-                                    i,
-                                    has("member add etcd-" + i) && !store.objects.containsKey("pod/etcd-" + i)
-                                            ? ""
-                                            : "etcd-" + i))
-                    .collect(Collectors.joining());
+        String ofMembers = membership.answer(pod, command);
+        if (ofMembers != null) {
+            return ofMembers;
         }
         if (command.contains("du -sk")) {
             return (3 << 20) + "\t/data";
         }
-        if (command.endsWith("netstats")) {
-            return left.contains(pod) ? "Mode: DECOMMISSIONED" : "Mode: NORMAL";
-        }
+
         if (command.contains("--verify")) {
             return has("--execute") ? "Reassignment is completed." : "replica set is 3 rather than 0";
         }
-        if (command.contains("_cat/allocation")) {
-            return "shards node\n" + (has("exclude._name") ? 0 : 5) + " search-3 dm\n";
-        }
-        return command.equals("nodetool status") ? "UN" : null;
+
+        return command.equals("nodetool status") ? "UN" : HealthyAnswers.to(command);
     }
 
     private boolean has(String words) {

@@ -235,7 +235,7 @@ final class SimulatedCluster implements Kube, Timer {
 
     private Result exec(Arguments call, String input) {
         ObjectNode pod = store.objects.get("pod/" + call.words.get(0));
-        if (pod == null || servers.down.contains(Store.name(pod))) {
+        if (pod == null || !servers.runs(Store.name(pod))) {
             return error("error: unable to upgrade connection: container not found");
         }
         witness.runs(pod, call.command);

@@ -114,7 +114,7 @@ final class Witness {
 
     private void disrupts(ObjectNode ofStack, List<String> victims, List<String> ignored, String what) {
         List<String> unavailable = members(ofStack).stream()
-                .filter(pod -> !ignored.contains(pod) && !servers.left.contains(pod) && !isAvailable(pod))
+                .filter(pod -> !ignored.contains(pod) && !servers.membership.hasLeft(pod) && !isAvailable(pod))
                 .toList();
         if (victims.stream().anyMatch(this::isAvailable) && !unavailable.isEmpty()) {
             unsafe.add(what + " while " + unavailable + " is unavailable");

@@ -1,0 +1,49 @@
+package dev.statefulstack.sequence;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a user does after reading a message: restores a version of the script, and runs a command. */
+record Advice(Script.Version version, Command command) {
+    private static final Pattern COMMAND = Pattern.compile(
+            "statefulstack (apply|(?:replace|restart|rebalance|switchover) [\\w-]+|secrets [^.]*?--rotate[ =][\\w:-]+)((?: (?:-n|--context|--without|--factor|--accept-risk)[ =][\\w,=-]+| --[a-z-]+)*)");
+
+    /** A flag that overrides a check is offered under a condition, which this user does not take for granted. */
+    private static final Pattern FLAGS = Pattern.compile(
+            "(?:To run it,|When it is done,|that data is gone:) add (--(?:done|accept-risk) [\\w-]+|--[a-z-]+)");
+
+    private static final Pattern BEGUN = Pattern.compile("its own manifests");
+    private static final Pattern FORMER =
+            Pattern.compile("with the old image first|[Aa]pply the (old|former) manifests");
+
+    /**
+     * Returns the advice in a message, if it says what to type.
+     *
+     * @param same the command that has printed it
+     */
+    static Optional<Advice> in(String message, Command same) {
+        String text = message.replaceAll("\\s+", " ");
+        Command apply = same.verb().equals("apply") ? same : Command.parse("apply");
+        Matcher flags = FLAGS.matcher(text);
+        Matcher command = COMMAND.matcher(text.substring(Math.max(0, text.indexOf("fix: "))));
+        if (flags.find()) {
+            return of(Script.Version.CURRENT, same.with(flags.group(1)));
+        } else if (BEGUN.matcher(text).find()) {
+            return of(Script.Version.BEGUN, apply);
+        } else if (command.find()) {
+            return of(
+                    Script.Version.CURRENT,
+                    Command.parse((command.group(1) + command.group(2))
+                            .replaceAll(" (-n|--context)[ =]\\S+", "")
+                            .replaceAll("(--[a-z-]+)=", "$1 ")));
+        } else if (FORMER.matcher(text).find()) {
+            return of(Script.Version.FORMER, apply);
+        }
+        return text.contains("un the same command") ? of(Script.Version.CURRENT, same) : Optional.empty();
+    }
+
+    private static Optional<Advice> of(Script.Version version, Command command) {
+        return Optional.of(new Advice(version, command.approved()));
+    }
+}

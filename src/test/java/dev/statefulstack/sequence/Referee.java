@@ -1,0 +1,140 @@
+package dev.statefulstack.sequence;
+
+import dev.statefulstack.sequence.Installation.Result;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Runs the commands of one sequence, and checks the invariants after each. */
+final class Referee {
+    /** The first violation of each invariant, in the order of their occurrence. */
+    final Map<Invariant, String> violations = new LinkedHashMap<>();
+
+    final StringBuilder transcript = new StringBuilder();
+
+    private final Installation installation;
+
+    /** The stacks on which a command has stopped halfway. */
+    private final Set<String> disturbed = new HashSet<>();
+
+    /** The UID of the PVC that {@code replace} must not keep, by pod. */
+    private final Map<String, String> condemned = new HashMap<>();
+
+    Referee(Installation installation) {
+        this.installation = installation;
+    }
+
+    void report(Invariant invariant, String what) {
+        if (violations.putIfAbsent(invariant, what) == null) {
+            transcript.append("!!! " + invariant + ": " + what + "\n");
+        }
+    }
+
+    private void expectNone(Invariant invariant, String when, List<String> found) {
+        if (!found.isEmpty()) {
+            report(invariant, when + ": " + String.join("; ", found));
+        }
+    }
+
+    void suffer(Event.Incident incident) {
+        transcript.append("\n# " + incident + "\n");
+        installation.suffer(incident);
+        if (incident.kind() == Event.Incident.Kind.DISK_IS_LOST
+                || incident.kind() == Event.Incident.Kind.DATA_IS_CORRUPT) {
+            condemned.put(incident.target(), state(incident.stack()).volume(incident.target()));
+        }
+        installation.harm().forEach(this::report);
+    }
+
+    Result run(Command command, List<Declaration> script, Interruption interruption) {
+        List<StackState> stacks =
+                script.stream().map(stack -> state(stack.name())).toList();
+        boolean wasCalm = stacks.stream()
+                .allMatch(stack ->
+                        !disturbed.contains(stack.name()) && stack.problems().isEmpty());
+        Map<StackState, List<String>> before =
+                stacks.stream().collect(Collectors.toMap(stack -> stack, StackState::fingerprint));
+        if (command.verb().equals("replace") && wasCalm) {
+            condemned.put(command.target(), stacks.get(0).volume(command.target()));
+        }
+        Result result = execute(command, script, interruption);
+        installation.harm().forEach(this::report);
+        expectNone(
+                Invariant.DELETES_AS_PLANNED,
+                "no plan lists",
+                result.deleted().stream()
+                        .filter(name -> !Pattern.compile("(?i)delete .*\\b" + name + "\\b")
+                                .matcher(transcript)
+                                .find())
+                        .toList());
+        if (result.isSuccess()) {
+            script.forEach(stack -> checkSuccess(command, stack));
+            return result;
+        }
+        if (wasCalm && !interruption.strikes(result.writes())) {
+            stacks.forEach(stack -> checkStop(command, result, stack));
+        }
+        stacks.stream()
+                .filter(stack -> !result.writes().isEmpty()
+                        && (stacks.size() == 1 || !stack.fingerprint().equals(before.get(stack))))
+                .forEach(stack -> disturbed.add(stack.name()));
+        return result;
+    }
+
+    /** Runs {@code status}, which must report what is unhealthy or unfinished. */
+    Result status(List<Declaration> script) {
+        Result result = execute(Command.parse("status"), script, Interruption.NONE);
+        for (Declaration stack : result.isSuccess() ? script : List.<Declaration>of()) {
+            expectNone(
+                    Invariant.STATUS_IS_TRUE,
+                    "status reports nothing",
+                    state(stack.name()).problems());
+            expectNone(
+                    Invariant.NOTHING_LEFT,
+                    "status reports nothing",
+                    state(stack.name()).leftovers());
+        }
+        return result;
+    }
+
+    private Result execute(Command command, List<Declaration> script, Interruption interruption) {
+        Result result = installation.run(command, script, interruption);
+        transcript.append("\n$ " + new Event.Run(command, interruption) + "  # " + script + "\n" + result.output()
+                + result.message() + "\n(exit code " + result.exitCode() + " after "
+                + result.writes().size() + " writes)\n");
+        return result;
+    }
+
+    private void checkSuccess(Command command, Declaration declared) {
+        StackState stack = state(declared.name());
+        if (command.verb().equals("apply")) {
+            expectNone(Invariant.SUCCESS_IS_TRUE, "apply has succeeded", stack.differences(declared));
+        } else if (command.verb().equals("replace")
+                && stack.volume(command.target()).equals(condemned.remove(command.target()))) {
+            report(Invariant.SUCCESS_IS_TRUE, "replace has succeeded, but " + command.target() + " has the same PVC");
+        }
+    }
+
+    /** Checks a command that has stopped although nothing was wrong with its stacks. */
+    private void checkStop(Command command, Result result, StackState stack) {
+        if (result.exitCode() == Result.PAUSED) {
+            expectNone(Invariant.FINISHES, "it has paused", stack.problems());
+        } else if (command.verb().matches("restart|switchover|rebalance")
+                ? !stack.members().isEmpty()
+                : !stack.leftovers().isEmpty() || !stack.problems().isEmpty()) {
+            report(
+                    Invariant.FINISHES,
+                    command.verb() + " has failed without a fault: "
+                            + result.message().lines().findFirst().orElse(""));
+        }
+    }
+
+    StackState state(String stack) {
+        return new StackState(installation, stack);
+    }
+}

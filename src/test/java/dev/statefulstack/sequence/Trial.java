@@ -1,0 +1,170 @@
+package dev.statefulstack.sequence;
+
+import dev.statefulstack.sequence.Event.Incident;
+import dev.statefulstack.sequence.Installation.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Plays the user in one sequence. After its last event, the user follows the printed advice until the stacks are healthy. */
+public final class Trial {
+    private static final int MOST_COMMANDS = 3;
+    private static final Incident TIME_PASSES = new Incident(Incident.Kind.TIME_PASSES, "");
+
+    private final Sequence sequence;
+    private final Function<List<Declaration>, Installation> installer;
+    private final Referee referee;
+    private final Script script;
+
+    /** The events, with each interruption at the write that it has struck. */
+    private final List<Event> played = new ArrayList<>();
+
+    /** The UID of each lost or corrupt PVC, by pod. */
+    private final Map<String, String> damaged = new TreeMap<>();
+
+    /** What the latest command has advised. */
+    private Optional<Advice> advice = Optional.empty();
+
+    private String lastMessage = "";
+
+    private Trial(Sequence sequence, Function<List<Declaration>, Installation> installer) {
+        this.sequence = sequence;
+        this.installer = installer;
+        referee = new Referee(installer.apply(sequence.installed()));
+        script = new Script(sequence.installed());
+    }
+
+    /** Plays a sequence on a new installation. */
+    public static Trial of(Sequence sequence, Function<List<Declaration>, Installation> installer) {
+        Trial trial = new Trial(sequence, installer);
+        sequence.events().forEach(event -> trial.played.add(trial.play(event)));
+        trial.recover();
+        return trial;
+    }
+
+    public Map<Invariant, String> violations() {
+        return referee.violations;
+    }
+
+    /** Returns the sequence without the interruptions and incidents that have not happened. */
+    public Sequence played() {
+        return new Sequence(sequence.installed(), played);
+    }
+
+    public String transcript() {
+        return referee.transcript.toString();
+    }
+
+    /** Returns the trial of the simplest sequence that still breaks the invariant. */
+    public Trial shrunk(Invariant invariant) {
+        return of(
+                Shrinker.shrink(
+                        played(), simpler -> of(simpler, installer).violations().containsKey(invariant)),
+                installer);
+    }
+
+    private Event play(Event event) {
+        if (event instanceof Event.Edit edit) {
+            script.edit(edit);
+        } else if (event instanceof Event.Revert) {
+            script.revert();
+        } else if (event instanceof Event.Run run) {
+            return new Event.Run(
+                    run.command(),
+                    run.interruption()
+                            .anchored(run(run.command(), run.interruption()).writes()));
+        } else if (event instanceof Incident incident) {
+            return suffer(incident);
+        } else {
+            advice.or(() -> adviceOf(referee.status(script.stacks("")))).ifPresent(this::follow);
+        }
+        return event;
+    }
+
+    /** A disk fails only while the other members are healthy, because no command can help a stack that has lost several. */
+    private Incident suffer(Incident incident) {
+        if (incident.kind() == Incident.Kind.DISK_IS_LOST || incident.kind() == Incident.Kind.DATA_IS_CORRUPT) {
+            referee.suffer(TIME_PASSES);
+            StackState stack = referee.state(incident.stack());
+            if (!damaged.isEmpty()
+                    || !stack.problems().isEmpty()
+                    || !stack.members().contains(incident.target())) {
+                return TIME_PASSES;
+            }
+            damaged.put(incident.target(), stack.volume(incident.target()));
+        }
+        referee.suffer(incident);
+        return incident;
+    }
+
+    private Result run(Command command, Interruption interruption) {
+        script.commit();
+        List<Declaration> stacks = script.stacks(command.stack());
+        Map<Declaration, List<String>> before = stacks.stream()
+                .collect(Collectors.toMap(stack -> stack, stack -> state(stack).fingerprint()));
+        Result result = referee.run(command, stacks, interruption);
+        for (Declaration stack : command.verb().equals("apply") ? stacks : List.<Declaration>of()) {
+            if (state(stack).differences(stack).isEmpty()
+                    && state(stack).leftovers().isEmpty()) {
+                script.finished(stack);
+            } else if (!state(stack).fingerprint().equals(before.get(stack))) {
+                script.began(stack);
+            }
+        }
+        lastMessage = result.message().lines().findFirst().orElse("");
+        advice = Advice.in(lastMessage.contains("see above") ? result.output() : result.message(), command);
+        return result;
+    }
+
+    private void follow(Advice next) {
+        script.restore(next.version());
+        run(next.command(), Interruption.NONE);
+    }
+
+    private void recover() {
+        // The advice of the last command is older than the loss of a disk.
+        advice = replacement().or(() -> advice);
+        for (int commands = 0; ; commands++) {
+            referee.suffer(TIME_PASSES);
+            Result status = referee.status(script.stacks(""));
+            if (status.isSuccess()
+                    && (commands > 0 || replacement().isEmpty())
+                    && script.stacks("").stream()
+                            .allMatch(stack -> state(stack).problems().isEmpty())) {
+                return;
+            }
+            if (commands == MOST_COMMANDS) {
+                referee.report(Invariant.NO_DEAD_END, "three commands have not helped: " + lastMessage);
+                return;
+            }
+            follow(advice.or(this::replacement)
+                    .or(() -> adviceOf(status))
+                    .orElse(new Advice(
+                            Script.Version.CURRENT, Command.parse("apply").approved())));
+        }
+    }
+
+    /** Returns what the manual says about a damaged disk. */
+    private Optional<Advice> replacement() {
+        return damaged.keySet().stream()
+                .filter(pod -> {
+                    StackState stack = referee.state(Command.stackOf(pod));
+                    return stack.members().contains(pod) && stack.volume(pod).equals(damaged.get(pod));
+                })
+                .map(pod -> new Advice(
+                        Script.Version.CURRENT, Command.parse("replace " + pod).approved()))
+                .findFirst();
+    }
+
+    private static Optional<Advice> adviceOf(Result status) {
+        return Advice.in(status.output() + status.message(), Command.parse("apply"));
+    }
+
+    private StackState state(Declaration stack) {
+        return referee.state(stack.name());
+    }
+}

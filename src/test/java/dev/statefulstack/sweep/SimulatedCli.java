@@ -1,0 +1,118 @@
+package dev.statefulstack.sweep;
+
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.StackSystems;
+import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.ops.apply.Apply;
+import dev.statefulstack.internal.ops.apply.Options;
+import dev.statefulstack.internal.ops.apply.Rebalance;
+import dev.statefulstack.internal.ops.apply.Replace;
+import dev.statefulstack.internal.ops.apply.RollingRestart;
+import dev.statefulstack.internal.ops.apply.Rotate;
+import dev.statefulstack.internal.ops.apply.Switchover;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.daily.Status;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.sequence.Command;
+import dev.statefulstack.sequence.Declaration;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Runs a command line as the CLI does, but with the simulated servers' health and role checks. */
+record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Apply.User {
+    private static final int CACHED_SCRIPTS = 64;
+    private static final Map<List<Declaration>, Snapshot> PARSED = new ConcurrentHashMap<>();
+
+    /** Returns the exit code, or throws as the command does. */
+    int run(Command command, List<Declaration> script) {
+        Options options = new Options(
+                Procedure.YES.timeout(),
+                command.has("--delete-data"),
+                command.has("--end-rollback"),
+                command.values("--done"),
+                command.values("--accept-risk"),
+                false,
+                false,
+                false,
+                Console.DEFAULT_THROTTLE);
+        switch (command.verb()) {
+            case "apply" -> {
+                List<SystemComparison> systems = new ArrayList<>(Systems.changes());
+                systems.add(0, new StackSystems(Leaders.SYSTEMS));
+                new Apply(cluster, systems, Servers.DIAGNOSTICS, options, this, out).run(manifests(script), true);
+            }
+            case "secrets" ->
+                new Rotate(manifests(script), Systems.changes(), command.target())
+                        .run(cluster, Servers.DIAGNOSTICS, options, false, this, out);
+            case "restart" -> RollingRestart.run(cluster, stack(command), Servers.DIAGNOSTICS, options, this, out);
+            case "switchover" -> Switchover.run(cluster, stack(command), "", Servers.DIAGNOSTICS, options, this, out);
+            case "rebalance" ->
+                new Rebalance(stack(command), command.values("--without"), Map.of()).run(cluster, options, this, out);
+            case "replace" -> {
+                LiveStack stack = stack(command);
+                if (stack.member(command.target()).isEmpty()) {
+                    throw new UnusableInputException("no running stack has a pod '" + command.target() + "'");
+                }
+                Replace.run(cluster, stack, command.target(), Servers.DIAGNOSTICS, options, this, out);
+            }
+            case "status" -> {
+                return status();
+            }
+            default -> throw new AssertionError("statefulstack " + command + " is not simulated");
+        }
+        return 0;
+    }
+
+    private int status() {
+        List<LiveStack> stacks = LiveStacks.readWithoutPods(cluster.kube(), Store.NAMESPACE, Leaders.SYSTEMS);
+        if (stacks.isEmpty()) {
+            throw new UnusableInputException("there is no stack in " + Store.NAMESPACE);
+        }
+        Status status = Status.read(
+                cluster.kube(),
+                stacks,
+                List.of(),
+                new Status.Knowledge(Servers.DIAGNOSTICS, Systems.changes()),
+                Kube.QUICK,
+                now);
+        out.print(status.text(false, ""));
+        return status.isWell() ? 0 : 1;
+    }
+
+    private LiveStack stack(Command command) {
+        return LiveStacks.named(
+                command.stack(), LiveStacks.read(cluster.kube(), Store.NAMESPACE, Leaders.SYSTEMS), Store.NAMESPACE);
+    }
+
+    private static Snapshot manifests(List<Declaration> script) {
+        if (PARSED.size() > CACHED_SCRIPTS) {
+            PARSED.clear();
+        }
+        return PARSED.computeIfAbsent(
+                script,
+                stacks -> Snapshot.ofFiles(
+                                "",
+                                Map.of(
+                                        "shop.yaml",
+                                        stacks.stream().map(Declaration::yaml).collect(Collectors.joining("\n---\n"))))
+                        .withWholeStacks());
+    }
+
+    @Override
+    public boolean approves() {
+        return true;
+    }
+
+    @Override
+    public void diagnose(String namespace) {}
+}

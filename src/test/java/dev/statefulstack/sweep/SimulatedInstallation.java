@@ -1,0 +1,146 @@
+package dev.statefulstack.sweep;
+
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.sequence.Command;
+import dev.statefulstack.sequence.Declaration;
+import dev.statefulstack.sequence.Event;
+import dev.statefulstack.sequence.Installation;
+import dev.statefulstack.sequence.Interruption;
+import dev.statefulstack.sequence.Invariant;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lets sequences run on a {@link SimulatedCluster}. */
+final class SimulatedInstallation implements Installation {
+    /** Enough for a rollout of the largest stack. */
+    private static final int SETTLING_TICKS = 8;
+
+    /** The objects of each stack after its first {@code apply}. */
+    private static final Map<Declaration, Store> INSTALLED = new ConcurrentHashMap<>();
+
+    private final SimulatedCluster cluster;
+    private final Servers servers;
+    private final Partitions partitions;
+    private final Map<String, String> brokerSettings;
+
+    SimulatedInstallation(List<Declaration> stacks) {
+        SimulatedCluster merged = new SimulatedCluster();
+        for (Declaration stack : stacks) {
+            INSTALLED
+                    .computeIfAbsent(stack, SimulatedInstallation::install)
+                    .copy()
+                    .objects
+                    .values()
+                    .forEach(merged.store::create);
+        }
+        merged.store.all("pod").forEach(merged.servers::started);
+        cluster = merged.copy();
+        servers = cluster.servers;
+        partitions = new Partitions(cluster.store, servers.brokers);
+        brokerSettings = Map.copyOf(servers.brokers.settings);
+        for (Declaration stack : stacks) {
+            if (stack.name().equals("kafka")) {
+                partitions.install(stack.number("factor"));
+            }
+        }
+        cluster.controllers.tick();
+    }
+
+    /** A stopped stack has run before, so it has volumes. */
+    private static Store install(Declaration stack) {
+        Procedure procedure = Procedure.apply("", stack.with("stopped", "no").yaml(), stack.yaml());
+        SimulatedCluster cluster = procedure.start();
+        if (stack.isStopped() && !procedure.run(cluster, cluster).isSuccess()) {
+            throw new AssertionError(stack + " cannot be installed");
+        }
+        return cluster.store;
+    }
+
+    @Override
+    public Result run(Command command, List<Declaration> script, Interruption interruption) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        InterruptedKubectl kubectl = new InterruptedKubectl(cluster, interruption);
+        cluster.witness.deleted.clear();
+        String message = "";
+        int exitCode;
+        try {
+            exitCode = new SimulatedCli(
+                            new Cluster(kubectl, cluster, "simulated", out), Instant.parse(cluster.store.time()), out)
+                    .run(command, script);
+        } catch (StoppedException e) {
+            exitCode = e.isPause() ? Result.PAUSED : 1;
+            message = e.getMessage();
+        } catch (UnusableInputException e) {
+            exitCode = 2;
+            message = e.getMessage();
+        } catch (FaultyKubectl.Killed e) {
+            exitCode = Result.KILLED;
+        }
+        servers.startsSlowly = false;
+        cluster.controllers.tick();
+        return new Result(
+                exitCode,
+                printed.toString(StandardCharsets.UTF_8),
+                message,
+                kubectl.writes,
+                cluster.witness.deleted.stream()
+                        .map(key -> key.substring(key.indexOf('/') + 1))
+                        .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public void suffer(Event.Incident incident) {
+        switch (incident.kind()) {
+            case MEMBER_GOES_DOWN -> servers.down.add(incident.target());
+            case DISK_IS_LOST -> servers.disks.lose(incident.target());
+            case DATA_IS_CORRUPT -> {
+                // Only the user notices it.
+            }
+            case PARTITION_IS_CREATED -> partitions.create();
+            case TIME_PASSES -> {
+                servers.down.clear();
+                for (int i = 1; i < SETTLING_TICKS; i++) {
+                    cluster.controllers.tick();
+                }
+            }
+        }
+        cluster.controllers.tick();
+    }
+
+    @Override
+    public List<ObjectNode> objects(String kind) {
+        return cluster.store.all(kind);
+    }
+
+    @Override
+    public List<String> membershipProblems(String stack) {
+        return servers.membership.problems(stack);
+    }
+
+    @Override
+    public List<String> temporarySettings(String stack) {
+        return stack.equals("kafka") && !servers.brokers.settings.equals(brokerSettings)
+                ? List.of("the settings " + servers.brokers.settings)
+                : servers.membership.exclusions(stack);
+    }
+
+    @Override
+    public Map<Invariant, String> harm() {
+        Map<Invariant, String> harm = new EnumMap<>(Invariant.class);
+        cluster.witness.unsafe.forEach(what -> harm.putIfAbsent(Invariant.DISRUPTS_SAFELY, what));
+        servers.disks.wrongStarts.forEach(what -> harm.putIfAbsent(Invariant.READABLE_DATA, what));
+        partitions.stranded().forEach(what -> harm.putIfAbsent(Invariant.KEEPS_DATA, what));
+        return harm;
+    }
+}
