@@ -491,6 +491,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -544,6 +545,7 @@ data:
     import json
     import os
     import secrets
+    import shlex
     import socket
     import ssl
     import sys
@@ -711,6 +713,7 @@ data:
     def copy_to_all_replicas(node: Node, keyspace: str) -> None:
         """A read at ALL writes each row to the replicas that lack it. nodetool repair works only in a node's own pod."""
         for table in node.tables(keyspace):
+            print(f"progress: copying {keyspace}.{table} to its replicas", flush=True)
             query = driver.query.SimpleStatement(
                 f"SELECT * FROM {name(keyspace)}.{name(table)}",
                 consistency_level=driver.ConsistencyLevel.ALL,
@@ -767,8 +770,6 @@ data:
                 node.change(f"GRANT {permission} ON KEYSPACE {name(keyspace)} TO {text(role)}")
             for permission in sorted(has - needs):
                 node.change(f"REVOKE {permission} ON KEYSPACE {name(keyspace)} FROM {text(role)}")
-        for keyspace in sorted(declared.keys() - keyspaces):
-            print(f"the keyspace {keyspace} does not exist; {role} gets its grant in the first run after it is created")
 
 
     def set_roles(node: Node) -> None:
@@ -796,6 +797,44 @@ data:
                 node.change(f"ALTER ROLE {text(user)} WITH LOGIN = false")
 
 
+    def replication_difference(keyspace: str, options: dict[str, str], declared: dict[str, int]) -> str:
+        """Returns a line of the report, or nothing. The Job lowers no factor and changes no strategy, because both take replicas away."""
+        strategy = options["class"].rsplit(".", 1)[-1]
+        # Transient replicas, as in 3/1, keep no data.
+        factors = {
+            key: int(value.partition("/")[0]) - int(value.partition("/")[2] or 0)
+            for key, value in options.items()
+            if value.replace("/", "").isdigit()
+        }
+        if strategy == "NetworkTopologyStrategy":
+            wanted = {**factors, **declared}
+            is_less = any(factors.get(center, 0) < factor for center, factor in declared.items())
+        else:
+            wanted = declared
+            is_less = sum(factors.values()) < sum(declared.values())
+        if factors == wanted:
+            return ""
+        # Cassandra also takes strings between dollar signs, which a shell's quotes leave readable.
+        statement = f"ALTER KEYSPACE {name(keyspace)} WITH {replication(wanted)}".replace("'", "$$")
+        return (
+            f"{'error' if is_less else 'warning'}: the keyspace {keyspace} has {strategy} {factors} instead of NetworkTopologyStrategy {wanted}"
+            f"; fix: run nodetool repair --full {keyspace} on each node before and after this, and expect incomplete reads in between:"
+            f" statefulstack shell {{stack}} -- cqlsh -e {shlex.quote(statement)}"
+        )
+
+
+    def report(node: Node) -> None:
+        """Reports the differences that stay."""
+        keyspaces, lines = node.keyspaces(), []
+        for login in node.state["logins"].values():
+            lines.append(replication_difference(login["keyspace"], keyspaces[login["keyspace"]], node.state["replication"]))
+            for missing in sorted(login["permissions"].keys() - keyspaces.keys()) if node.state["secure"] else []:
+                lines.append(f"warning: a grant names the keyspace {missing}, which does not exist; fix: create it, or remove the grant")
+        differences = "".join(line + "\n" for line in lines if line)
+        print(differences, end="", flush=True)
+        Path("/dev/termination-log").write_text(differences, encoding="utf-8")
+
+
     def reconcile(node: Node, write_roles: Callable[[Node], None] = set_roles) -> None:
         await_ring(node)
         owned = [login["keyspace"] for login in node.state["logins"].values()]
@@ -806,6 +845,7 @@ data:
             write_roles(node)
         for keyspace in owned:
             replicate(node, keyspace)
+        report(node)
 
 
     def create_admin(state: Any, address: str, password: str) -> None:
@@ -1448,7 +1488,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cassandra-reconcile-b682aa81
+  name: cassandra-reconcile-589205b2
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -1480,7 +1520,7 @@ spec:
         - /etc/statefulstack/desired-state/reconcile.py
         env:
         - name: DESIRED_STATE_CHECKSUM
-          value: "8f3ef75dc6799225df08eb4ae302d761442f18b794a697eca8ecaad0c5908dbb"
+          value: fca1fa8f99e35ac56004b6be22cb5edbfa96d872e79412aec8b4f48847d26eaa
         resources:
           limits:
             memory: 512Mi

@@ -340,6 +340,12 @@ data:
       fi
     }
 
+    # conflict DIFFERENCE FIX: reports what only a person can resolve.
+    conflict() {
+      echo "error: $1; fix: $2" | tee -a /dev/termination-log
+      failed=1
+    }
+
     # json TEXT: as a string of JSON.
     json() {
       local LC_ALL=C character i
@@ -364,8 +370,7 @@ data:
         echo "created the user $user"
         return
       elif [[ $found != *"\"$mark\":\"$login\""* ]]; then
-        echo "the user $user exists, but was not created for this login. Delete it, or rename the login" >&2
-        failed=1
+        conflict "the user $user exists, but was not created for this login" "delete the user, or rename the login"
         return
       fi
       [[ $found =~ $roles ]]
@@ -423,8 +428,7 @@ data:
         # Byte for byte, as a client gets it in a variable.
         [[ ! -e $file ]] || IFS= read -rd '' password <"$file" || true
         if ((${#password} < 6)); then
-          echo "the key '${file##*/}' in the Secret of $login needs at least 6 characters" >&2
-          failed=1
+          conflict "the key '${file##*/}' in the Secret of $login needs at least 6 characters" "put a longer value into the Secret"
         else
           reconcile
         fi
@@ -1712,7 +1716,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-reconcile-6cb08b82
+  name: search-reconcile-978cc8ed
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -1744,7 +1748,7 @@ spec:
         - /etc/statefulstack/desired-state/users.sh
         env:
         - name: DESIRED_STATE_CHECKSUM
-          value: c13b9be5be9a14a38ef2d6547dd50c01363c9c8ed97bb880d5862ae25c0fa326
+          value: "0b3df22c9531d5f0ec95cf9b31c22cb789dc70d070c259c3157c53ae76ac3f59"
         - name: RESTORE_FROM
           value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:

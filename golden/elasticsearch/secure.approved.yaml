@@ -345,6 +345,12 @@ data:
       fi
     }
 
+    # conflict DIFFERENCE FIX: reports what only a person can resolve.
+    conflict() {
+      echo "error: $1; fix: $2" | tee -a /dev/termination-log
+      failed=1
+    }
+
     # json TEXT: as a string of JSON.
     json() {
       local LC_ALL=C character i
@@ -369,8 +375,7 @@ data:
         echo "created the user $user"
         return
       elif [[ $found != *"\"$mark\":\"$login\""* ]]; then
-        echo "the user $user exists, but was not created for this login. Delete it, or rename the login" >&2
-        failed=1
+        conflict "the user $user exists, but was not created for this login" "delete the user, or rename the login"
         return
       fi
       [[ $found =~ $roles ]]
@@ -428,8 +433,7 @@ data:
         # Byte for byte, as a client gets it in a variable.
         [[ ! -e $file ]] || IFS= read -rd '' password <"$file" || true
         if ((${#password} < 6)); then
-          echo "the key '${file##*/}' in the Secret of $login needs at least 6 characters" >&2
-          failed=1
+          conflict "the key '${file##*/}' in the Secret of $login needs at least 6 characters" "put a longer value into the Secret"
         else
           reconcile
         fi
@@ -844,7 +848,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: elasticsearch-reconcile-9fe88c40
+  name: elasticsearch-reconcile-b82d669a
   namespace: production
   labels:
     app.kubernetes.io/instance: elasticsearch
@@ -876,7 +880,7 @@ spec:
         - /etc/statefulstack/desired-state/users.sh
         env:
         - name: DESIRED_STATE_CHECKSUM
-          value: "47dad1a62ede63cbada258683dd72733179e20679910ecec918bc5f7efd9c83f"
+          value: "2f709ad51b5b3ad432dce9e9a4df299e8c092e101d97f0722e342934115f5645"
         resources:
           limits:
             memory: 128Mi

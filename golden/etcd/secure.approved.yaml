@@ -73,6 +73,12 @@ data:
       exit 1
     }
 
+    # conflict DIFFERENCE FIX reports what only a person can resolve.
+    conflict() {
+      echo "error: $1; fix: $2" >/dev/termination-log
+      fail "error: $1; fix: $2"
+    }
+
     # Runs etcdctl with $input on its standard input until etcd answers, and leaves the answer in $out. Fails if etcd refuses.
     ask() {
       until out=$(printf '%s\n' "$input" | "$busybox" timeout 30 etcdctl "$@" 2>&1); do
@@ -102,7 +108,7 @@ data:
     # etcdctl reads a password up to the first space.
     check_password() {
       case $2 in
-        '' | *[[:space:]]*) fail "the password of $1 is empty, or has a space or a line break; remove it from the value in the Secret" ;;
+        '' | *[[:space:]]*) conflict "the password of $1 is empty, or has a space or a line break" "remove it from the value in the Secret" ;;
       esac
     }
 
@@ -129,7 +135,7 @@ data:
     enable_authentication() {
       check_password root "$ETCDCTL_PASSWORD"
       ask auth status ||
-        fail "etcd rejects the password of root; restore the former value of its Secret, or store the new one with etcdctl user passwd root"
+        conflict "etcd rejects the password of root" "restore the former value of its Secret, or store the new one with etcdctl user passwd root"
       case $out in
         *'Status: true'*) return ;;
       esac
@@ -543,7 +549,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: etcd-reconcile-abf5ba49
+  name: etcd-reconcile-db20f441
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
@@ -614,7 +620,7 @@ spec:
         - name: ETCDCTL_ENDPOINTS
           value: https://etcd-0.etcd-headless.production.svc.cluster.local:2379,https://etcd.production.svc.cluster.local:2379
         - name: DESIRED_STATE_CHECKSUM
-          value: e7e7319c753b9c659fbf18f19a04688edaeb011eb8afae52633f3726083dc0fa
+          value: "49bd1d60c1050c3b30e9632b9afe8895f7d02d112bb52bfd65dc02dd5bad55ff"
         resources:
           limits:
             memory: 128Mi

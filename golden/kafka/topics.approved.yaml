@@ -427,6 +427,7 @@ data:
     set -fu
     export LC_ALL=C KAFKA_HEAP_OPTS=-Xmx256m KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1'
     servers="kafka-0.kafka-headless.production.svc.cluster.local:9091,kafka-1.kafka-headless.production.svc.cluster.local:9091,kafka-2.kafka-headless.production.svc.cluster.local:9091" ledger="_statefulstack" authorizer="false" client=/tmp/client.properties
+    default_factor="3"
     readonly AGAIN=75
     printf '%s\nmax.request.size=16777216\n' "$CLIENT_CONFIG" >$client
 
@@ -440,12 +441,16 @@ data:
 
     list() { run "$1" --command-config "${@:2}" || again; }
 
+    # Notes a difference that stays. Arguments: error or warning, the difference, its fix.
+    report() { differences+=("$1: ${2//$'\n'/ }; fix: $3"); }
+
     # Arguments: a description, the tool, its arguments. A change that Kafka rejects does not hold up the others.
     change() {
       if run "$2" --command-config "${@:3}"; then
         echo "$1"
       elif [[ $output =~ Invalid(Configuration|Topic|Request)Exception|PolicyViolation|IllegalArgument|ConfigException ]]; then
-        echo "Kafka rejected: $1: ${output:0:600}" >&2
+        output=$(grep -m 1 -F "${BASH_REMATCH[0]}" <<<"$output")
+        report error "Kafka rejected this change: $1: ${output:0:400}" "correct its declaration"
         failed=1
         return 1
       else
@@ -459,9 +464,9 @@ data:
       local line topic pair pairs key
       list topics --describe
       while IFS= read -r line; do
-        [[ $line =~ ^Topic:\ ([^[:space:]]+).*PartitionCount:\ ([0-9]+).*ReplicationFactor:\ ([0-9]+).*Configs:\ ?([^[:space:]]*) ]] || continue
-        topic=${BASH_REMATCH[1]} pairs=${BASH_REMATCH[4]} key=
-        partitions[$topic]=${BASH_REMATCH[2]} factors[$topic]=${BASH_REMATCH[3]}
+        [[ $line =~ ^Topic:\ ([^[:space:]]+).*PartitionCount:\ ([0-9]+).*Configs:\ ?([^[:space:]]*) ]] || continue
+        topic=${BASH_REMATCH[1]} pairs=${BASH_REMATCH[3]} key=
+        partitions[$topic]=${BASH_REMATCH[2]}
         # A comma separates the settings, and also the items of a value.
         for pair in ${pairs//,/ }; do
           if [[ $pair == *=* ]]; then
@@ -472,6 +477,21 @@ data:
           fi
         done
       done < <(grep '^Topic:' <<<"$output")
+      count_replicas
+    }
+
+    # A topic's heading has only the factor of its first partition. Replicas that are still being added do not count.
+    count_replicas() {
+      local topic rest replicas adding count
+      while read -r _ topic rest; do
+        replicas=${rest#*Replicas: } adding=
+        [[ $rest != *'Adding Replicas: '[0-9]* ]] || adding=,${rest#*Adding Replicas: }
+        replicas=${replicas%%[^0-9,]*} adding=${adding%%[^0-9,]*}
+        replicas=${replicas//[0-9]/} adding=${adding//[0-9]/}
+        count=$((${#replicas} + 1 - ${#adding}))
+        ((count > ${fewest[$topic]:-$count})) || fewest[$topic]=$count
+        ((count < ${most[$topic]:-0})) || most[$topic]=$count
+      done < <(grep -F "Partition: " <<<"$output")
     }
 
     read_ledger() {
@@ -610,13 +630,27 @@ data:
       [[ $text != "$(printf '%s\n' "${!managed[@]}" | sort -u | tr '\n' ' ')" ]] || return 0
       if [[ ! ${partitions[$ledger]:-} ]]; then
         change "created the topic $ledger" topics --create --topic "$ledger" --partitions 1 \
-          --config cleanup.policy=delete --config retention.ms=-1 --config retention.bytes=-1 --config compression.type=producer || exit 1
+          --config cleanup.policy=delete --config retention.ms=-1 --config retention.bytes=-1 --config compression.type=producer || finish
         partitions[$ledger]=1
       fi
       run console-producer --producer.config --topic "$ledger" --sync --request-required-acks all --compression-codec gzip \
         <<<"managed $text" || again
       managed=()
       for text in "$@"; do managed[$text]=1; done
+    }
+
+    # Arguments: a topic that exists, its declared factor if it has one. Only a reassignment changes a factor, and that needs a throttle.
+    check_factor() {
+      local low=${fewest[$1]} high=${most[$1]} factor=${2:-$default_factor}
+      local has="the topic $1 has replication factor" fix="statefulstack rebalance {stack} --factor $1=$factor"
+      ((low == high)) || has="a partition of $has"
+      if [[ ! $2 ]]; then
+        ((low >= factor)) || report warning "$has $low instead of the default $factor" "$fix"
+      elif ((low < factor)); then
+        report error "$has $low instead of $factor" "$fix"
+      elif ((high > factor)); then
+        report warning "$has $high instead of $factor" "declare $high, or remove replicas: $fix"
+      fi
     }
 
     change_topic() {
@@ -632,11 +666,9 @@ data:
         # Here the tool takes a regular expression.
         change "raised the topic $1 to $count partitions" topics --alter --topic "${1//./[.]}" --partitions "$count"
       elif ((had > count)); then
-        echo "the topic $1 keeps its $had partitions: Kafka cannot reduce them to $count"
+        report warning "the topic $1 has $had partitions instead of $count" "declare $had, because Kafka cannot remove partitions"
       fi
-      if [[ $factor && $factor != "${factors[$1]}" ]]; then
-        echo "the topic $1 keeps its replication factor ${factors[$1]}: reassign its partitions to get $factor"
-      fi
+      check_factor "$1" "$factor"
       for pair in ${set_configs[$1]:-}; do settings+=",${pair%%=*}=[${pair#*=}]"; done
       alter "changed the settings of the topic $1" "$settings" "${unset_configs[$1]:-}" --entity-type topics --entity-name "$1"
     }
@@ -674,11 +706,20 @@ data:
         --add-config-file <(printf 'SCRAM-SHA-512=password=%s\n' "${password//\\/\\\\}")
     }
 
+    finish() {
+      if ((${#differences[@]})); then
+        printf '%s\n' "${differences[@]}" | tee /dev/termination-log || exit 1
+      else
+        echo "topics, users, ACLs and quotas are as declared"
+      fi
+      exit "$failed"
+    }
+
     reconcile() (
       declare -A ACL_OPTIONS=([TOPIC]=--topic [GROUP]=--group [TRANSACTIONAL_ID]=--transactional-id)
-      declare -A partitions=() factors=() shapes=() users=() actual=() managed=() wanted=() passwords=()
+      declare -A partitions=() fewest=() most=() shapes=() users=() actual=() managed=() wanted=() passwords=()
       declare -A set_configs=() unset_configs=() set_quotas=() unset_quotas=() add_acls=() remove_acls=()
-      topics=() removed_users=() claims=() failed=0
+      topics=() removed_users=() claims=() differences=() failed=0 number=0
       read_topics
       read_ledger
       declared=$(<"/etc/statefulstack/desired-state/declared")
@@ -702,13 +743,17 @@ data:
         alter "disabled the user $user" '' ,SCRAM-SHA-512 --entity-type users --entity-name "$user" || kept=1
       done
       # Topics come before users, or an application could create a declared topic with other settings.
-      for topic in "${topics[@]}"; do change_topic "$topic" || [[ ! ${unset_configs[$topic]:-} ]] || kept=1; done
+      for topic in "${topics[@]}"; do
+        echo "progress: topic $((++number)) of ${#topics[@]}"
+        change_topic "$topic" || [[ ! ${unset_configs[$topic]:-} ]] || kept=1
+      done
+      echo "progress: quotas, ACLs and users"
       for key in "${!set_quotas[@]}"; do change_quotas "$key" || kept=1; done
       for key in "${!unset_quotas[@]}"; do [[ ${set_quotas[$key]:-} ]] || change_quotas "$key" || kept=1; done
       for key in "${!add_acls[@]}"; do change_acls added "$key" "${add_acls[$key]}"; done
       for user in "${!passwords[@]}"; do set_password "$user" "${passwords[$user]}" || kept=1; done
       [[ ${kept:-} ]] || write_ledger "${!wanted[@]}"
-      exit $failed
+      finish
     )
 
     is_up() {
@@ -727,7 +772,6 @@ data:
       ((status == AGAIN)) || break
       sleep 10
     done
-    ((status != 0)) || echo "topics, users, ACLs and quotas are as declared"
     exit "$status"
 ---
 apiVersion: v1
@@ -1003,7 +1047,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-162af099
+  name: kafka-reconcile-017e0cf5
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -1038,7 +1082,7 @@ spec:
         - name: LOG_DIR
           value: /tmp
         - name: DESIRED_STATE_CHECKSUM
-          value: "2ca59d837ed5c151af9f4020c15b8739625768d418a2a7de8f539e1a7d54648d"
+          value: "98d39876d2d3434fda5caf62da164a3b3926bf03362c9d306ecc99fe06837830"
         resources:
           limits:
             memory: 512Mi

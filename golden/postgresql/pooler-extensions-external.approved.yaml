@@ -825,6 +825,7 @@ data:
     import hmac
     import json
     import os
+    import shlex
     import socket
     import subprocess
     import sys
@@ -865,6 +866,10 @@ data:
         return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'"
 
 
+    def in_shell(statement: str) -> str:
+        return "statefulstack shell {stack} -- psql -c " + shlex.quote(statement)
+
+
     def read_secret(path: str) -> str:
         return Path(path).read_bytes().decode().rstrip("\r\n")
 
@@ -890,7 +895,7 @@ data:
 
         def __init__(self, state: dict[str, Any]) -> None:
             self.state = state
-            self.conflicts: list[str] = []
+            self.differences: list[str] = []
             self.roles = {
                 role["rolname"]: role
                 for role in self.rows(
@@ -904,6 +909,10 @@ data:
                 row["datname"]: row["owner"]
                 for row in self.rows("SELECT datname, pg_get_userbyid(datdba) AS owner FROM pg_database")
             }
+
+        def report(self, severity: str, what: str, fix: str) -> None:
+            """Notes a difference that stays. An error fails the Job, so that applications wait for what they need."""
+            self.differences.append(f"{severity}: {what}; fix: {fix}".replace("\n", " "))
 
         def psql(self, script: str, database: str = "postgres", **variables: str) -> str:
             done = subprocess.run(
@@ -941,9 +950,10 @@ data:
                 self.change([f"CREATE ROLE {name(role)}", f"COMMENT ON ROLE {name(role)} IS '{MARK}'"])
                 self.roles[role] = {"rolcanlogin": False, "rolpassword": None, "is_ours": True, "member_of": []}
             if not self.roles[role]["is_ours"]:
-                self.conflicts.append(
-                    f"somebody else created the role {role}, so it is unchanged. Use another name, or hand it over with:"
-                    f" COMMENT ON ROLE {name(role)} IS '{MARK}'"
+                self.report(
+                    "error",
+                    f"somebody else created the role {role}, so it is unchanged",
+                    "use another name, or hand it over: " + in_shell(f"COMMENT ON ROLE {name(role)} IS $${MARK}$$"),
                 )
             return bool(self.roles[role]["is_ours"])
 
@@ -962,9 +972,10 @@ data:
                 print("created the database", database)
                 self.owners[database] = owner
             if self.owners[database] not in (owner, user):
-                self.conflicts.append(
-                    f"the database {database} belongs to {self.owners[database]}, so {user} gets no access. Use another name, or hand"
-                    f" it over with: ALTER DATABASE {name(database)} OWNER TO {name(owner)}"
+                self.report(
+                    "error",
+                    f"the database {database} belongs to {self.owners[database]}, so {user} gets no access",
+                    "use another name, or hand it over: " + in_shell(f"ALTER DATABASE {name(database)} OWNER TO {name(owner)}"),
                 )
                 return False
             # A user owns objects if it was handed over, or after SET ROLE NONE.
@@ -1041,7 +1052,7 @@ data:
         def enable(self, user: str, password_file: str) -> None:
             role, password = self.roles[user], read_secret(password_file)
             if not password or "\0" in password:
-                self.conflicts.append(f"the password of {user} is empty or has a null byte; put another into its Secret")
+                self.report("error", f"the password of {user} is empty or has a null byte", "put another into its Secret")
             elif not role["rolcanlogin"] or not has_password(role, password):
                 # Only the server knows how it normalizes other characters.
                 value = scram(password, os.urandom(16), 4096) if password.isascii() else password
@@ -1104,7 +1115,7 @@ data:
             shared = set()
             for database, access in sorted({tuple(grant) for login in logins.values() for grant in login["grants"]}):
                 if database not in self.owners:
-                    print(f"the database {database} does not exist; its grants take effect in the first run after it does")
+                    self.report("warning", f"a grant names the database {database}, which does not exist", "create it, or remove the grant")
                 elif self.ensure_role(f"{database}:{access}"):
                     self.share(database, access)
                     shared.add((database, access))
@@ -1134,10 +1145,10 @@ data:
                 said = str(error)
                 time.sleep(3)
             else:
-                if reconciler.conflicts:
-                    sys.exit("\n".join(reconciler.conflicts))
-                print("the logins are up to date")
-                return
+                report = "\n".join(reconciler.differences)
+                print(report or "the logins are up to date")
+                Path("/dev/termination-log").write_text(report, encoding="utf-8")
+                sys.exit(1 if any(line.startswith("error") for line in reconciler.differences) else 0)
         sys.exit("the declared logins have changed; the next attempt reads them again")
   reconcile_more.py: |
     """Runs reconcile.py, and also maintains the extensions and the pooler's user. It drops and updates no extension."""
@@ -1182,12 +1193,12 @@ data:
         def ensure_extension(self, declared: dict[str, Any]) -> None:
             database, extension = declared["in"], declared["name"]
             if database not in self.owners:
-                print(f"the database {database} does not exist; it gets {extension} in the first run after it does")
+                self.report("warning", f"the database {database} for {extension} does not exist", "create it, or remove the .extension")
                 return
             if self.rows(f"SELECT FROM pg_extension WHERE extname = {literal(extension)}", database):
                 return
             if not self.rows(f"SELECT FROM pg_available_extensions WHERE name = {literal(extension)}"):
-                self.conflicts.append(f"the primary's image has no extension {extension}; pg_available_extensions lists those that it has")
+                self.report("error", f"the primary's image has no extension {extension}", "use an image that has it, or remove the .extension")
                 return
             loaded = self.psql("SHOW shared_preload_libraries")
             for library in declared["libraries"]:
@@ -1198,7 +1209,7 @@ data:
                 self.change(["SET LOCAL search_path = public", f"CREATE EXTENSION IF NOT EXISTS {name(extension)} CASCADE"], database)
             except UnavailableError as error:
                 # The logins must not wait for an extension that the server rejects.
-                self.conflicts.append(f"cannot create the extension {extension} in {database}: {error}")
+                self.report("error", f"cannot create the extension {extension} in {database}: {error}", "remove the cause, or the .extension")
 
 
     reconcile.Reconciler = Reconciler  # type: ignore[misc]
@@ -1869,7 +1880,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-fde76dc0
+  name: shop-reconcile-c699f7d4
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -1913,7 +1924,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: "9e76e86986aed0ce1ee3d2e41d70ddd48304885f10b1d2236d61d6f81c4e5d37"
+          value: b50ac6a97cffee3979e5effe240b398f6b029ead696b8a8d2ece805b22e02e44
         resources:
           limits:
             memory: 128Mi

@@ -346,7 +346,8 @@ data:
     }
 
     unsupported() {
-      echo "set the ACL of $1 by hand: ZooKeeper's CLI cannot express its name or one of its entries" >&2
+      echo "error: the ACL of $1 is not set, because ZooKeeper's CLI cannot express its name or one of its entries;" \
+        "fix: with another client, remove that entry or move the data to another name" | tee -a /dev/termination-log
       failed=1
       return 1
     }
@@ -384,6 +385,7 @@ data:
     reconcile() (
       declare -A wanted=() managed=() revoked=() pairs=()
       failed=0 claims=()
+      : >/dev/termination-log
       # shellcheck disable=SC2086 # It holds several options.
       coproc CLI { exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 $CLIENT_JVMFLAGS -cp "$classes" \
         org.apache.zookeeper.ZooKeeperMain -server "$server" 2>&1; }
@@ -760,7 +762,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: zookeeper-reconcile-9cb2e680
+  name: zookeeper-reconcile-d310b9b0
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
@@ -794,7 +796,7 @@ spec:
         - name: CLIENT_JVMFLAGS
           value: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/statefulstack/ca/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Dzookeeper.ssl.keyStore.location=/etc/statefulstack/admin-certificate/tls-combined.pem -Dzookeeper.ssl.keyStore.type=PEM
         - name: DESIRED_STATE_CHECKSUM
-          value: ca6c8d944b360a94615474cfdd4e5f00d8296dc4b8f289748097db998643b842
+          value: eaf7b26a18c3e6c54eb33556e554050f8a0bd5eb3d5cb01c414dad6e223f7321
         resources:
           limits:
             memory: 512Mi

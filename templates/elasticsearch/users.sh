@@ -41,6 +41,12 @@ call() {
   fi
 }
 
+# conflict DIFFERENCE FIX: reports what only a person can resolve.
+conflict() {
+  echo "error: $1; fix: $2" | tee -a /dev/termination-log
+  failed=1
+}
+
 # json TEXT: as a string of JSON.
 json() {
   local LC_ALL=C character i
@@ -65,8 +71,7 @@ reconcile() {
     echo "created the user $user"
     return
   elif [[ $found != *"\"$mark\":\"$login\""* ]]; then
-    echo "the user $user exists, but was not created for this login. Delete it, or rename the login" >&2
-    failed=1
+    conflict "the user $user exists, but was not created for this login" "delete the user, or rename the login"
     return
   fi
   [[ $found =~ $roles ]]
@@ -124,8 +129,7 @@ while read -r secret privileges; do
     # Byte for byte, as a client gets it in a variable.
     [[ ! -e $file ]] || IFS= read -rd '' password <"$file" || true
     if ((${#password} < 6)); then
-      echo "the key '${file##*/}' in the Secret of $login needs at least 6 characters" >&2
-      failed=1
+      conflict "the key '${file##*/}' in the Secret of $login needs at least 6 characters" "put a longer value into the Secret"
     else
       reconcile
     fi

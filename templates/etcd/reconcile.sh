@@ -15,6 +15,12 @@ fail() {
   exit 1
 }
 
+# conflict DIFFERENCE FIX reports what only a person can resolve.
+conflict() {
+  echo "error: $1; fix: $2" >/dev/termination-log
+  fail "error: $1; fix: $2"
+}
+
 # Runs etcdctl with $input on its standard input until etcd answers, and leaves the answer in $out. Fails if etcd refuses.
 ask() {
   until out=$(printf '%s\n' "$input" | "$busybox" timeout 30 etcdctl "$@" 2>&1); do
@@ -44,7 +50,7 @@ change() {
 # etcdctl reads a password up to the first space.
 check_password() {
   case $2 in
-    '' | *[[:space:]]*) fail "the password of $1 is empty, or has a space or a line break; remove it from the value in the Secret" ;;
+    '' | *[[:space:]]*) conflict "the password of $1 is empty, or has a space or a line break" "remove it from the value in the Secret" ;;
   esac
 }
 
@@ -71,7 +77,7 @@ has_role() {
 enable_authentication() {
   check_password root "$ETCDCTL_PASSWORD"
   ask auth status ||
-    fail "etcd rejects the password of root; restore the former value of its Secret, or store the new one with etcdctl user passwd root"
+    conflict "etcd rejects the password of root" "restore the former value of its Secret, or store the new one with etcdctl user passwd root"
   case $out in
     *'Status: true'*) return ;;
   esac

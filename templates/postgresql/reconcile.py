@@ -5,6 +5,7 @@ import hashlib
 import hmac
 import json
 import os
+import shlex
 import socket
 import subprocess
 import sys
@@ -45,6 +46,10 @@ def literal(text: str) -> str:
     return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'"
 
 
+def in_shell(statement: str) -> str:
+    return "statefulstack shell {stack} -- psql -c " + shlex.quote(statement)
+
+
 def read_secret(path: str) -> str:
     return Path(path).read_bytes().decode().rstrip("\r\n")
 
@@ -70,7 +75,7 @@ class Reconciler:
 
     def __init__(self, state: dict[str, Any]) -> None:
         self.state = state
-        self.conflicts: list[str] = []
+        self.differences: list[str] = []
         self.roles = {
             role["rolname"]: role
             for role in self.rows(
@@ -84,6 +89,10 @@ class Reconciler:
             row["datname"]: row["owner"]
             for row in self.rows("SELECT datname, pg_get_userbyid(datdba) AS owner FROM pg_database")
         }
+
+    def report(self, severity: str, what: str, fix: str) -> None:
+        """Notes a difference that stays. An error fails the Job, so that applications wait for what they need."""
+        self.differences.append(f"{severity}: {what}; fix: {fix}".replace("\n", " "))
 
     def psql(self, script: str, database: str = "postgres", **variables: str) -> str:
         done = subprocess.run(
@@ -121,9 +130,10 @@ class Reconciler:
             self.change([f"CREATE ROLE {name(role)}", f"COMMENT ON ROLE {name(role)} IS '{MARK}'"])
             self.roles[role] = {"rolcanlogin": False, "rolpassword": None, "is_ours": True, "member_of": []}
         if not self.roles[role]["is_ours"]:
-            self.conflicts.append(
-                f"somebody else created the role {role}, so it is unchanged. Use another name, or hand it over with:"
-                f" COMMENT ON ROLE {name(role)} IS '{MARK}'"
+            self.report(
+                "error",
+                f"somebody else created the role {role}, so it is unchanged",
+                "use another name, or hand it over: " + in_shell(f"COMMENT ON ROLE {name(role)} IS $${MARK}$$"),
             )
         return bool(self.roles[role]["is_ours"])
 
@@ -142,9 +152,10 @@ class Reconciler:
             print("created the database", database)
             self.owners[database] = owner
         if self.owners[database] not in (owner, user):
-            self.conflicts.append(
-                f"the database {database} belongs to {self.owners[database]}, so {user} gets no access. Use another name, or hand"
-                f" it over with: ALTER DATABASE {name(database)} OWNER TO {name(owner)}"
+            self.report(
+                "error",
+                f"the database {database} belongs to {self.owners[database]}, so {user} gets no access",
+                "use another name, or hand it over: " + in_shell(f"ALTER DATABASE {name(database)} OWNER TO {name(owner)}"),
             )
             return False
         # A user owns objects if it was handed over, or after SET ROLE NONE.
@@ -221,7 +232,7 @@ class Reconciler:
     def enable(self, user: str, password_file: str) -> None:
         role, password = self.roles[user], read_secret(password_file)
         if not password or "\0" in password:
-            self.conflicts.append(f"the password of {user} is empty or has a null byte; put another into its Secret")
+            self.report("error", f"the password of {user} is empty or has a null byte", "put another into its Secret")
         elif not role["rolcanlogin"] or not has_password(role, password):
             # Only the server knows how it normalizes other characters.
             value = scram(password, os.urandom(16), 4096) if password.isascii() else password
@@ -284,7 +295,7 @@ class Reconciler:
         shared = set()
         for database, access in sorted({tuple(grant) for login in logins.values() for grant in login["grants"]}):
             if database not in self.owners:
-                print(f"the database {database} does not exist; its grants take effect in the first run after it does")
+                self.report("warning", f"a grant names the database {database}, which does not exist", "create it, or remove the grant")
             elif self.ensure_role(f"{database}:{access}"):
                 self.share(database, access)
                 shared.add((database, access))
@@ -314,8 +325,8 @@ def main() -> None:
             said = str(error)
             time.sleep(3)
         else:
-            if reconciler.conflicts:
-                sys.exit("\n".join(reconciler.conflicts))
-            print("the logins are up to date")
-            return
+            report = "\n".join(reconciler.differences)
+            print(report or "the logins are up to date")
+            Path("/dev/termination-log").write_text(report, encoding="utf-8")
+            sys.exit(1 if any(line.startswith("error") for line in reconciler.differences) else 0)
     sys.exit("the declared logins have changed; the next attempt reads them again")

@@ -40,12 +40,12 @@ class Reconciler(reconcile.Reconciler):
     def ensure_extension(self, declared: dict[str, Any]) -> None:
         database, extension = declared["in"], declared["name"]
         if database not in self.owners:
-            print(f"the database {database} does not exist; it gets {extension} in the first run after it does")
+            self.report("warning", f"the database {database} for {extension} does not exist", "create it, or remove the .extension")
             return
         if self.rows(f"SELECT FROM pg_extension WHERE extname = {literal(extension)}", database):
             return
         if not self.rows(f"SELECT FROM pg_available_extensions WHERE name = {literal(extension)}"):
-            self.conflicts.append(f"the primary's image has no extension {extension}; pg_available_extensions lists those that it has")
+            self.report("error", f"the primary's image has no extension {extension}", "use an image that has it, or remove the .extension")
             return
         loaded = self.psql("SHOW shared_preload_libraries")
         for library in declared["libraries"]:
@@ -56,7 +56,7 @@ class Reconciler(reconcile.Reconciler):
             self.change(["SET LOCAL search_path = public", f"CREATE EXTENSION IF NOT EXISTS {name(extension)} CASCADE"], database)
         except UnavailableError as error:
             # The logins must not wait for an extension that the server rejects.
-            self.conflicts.append(f"cannot create the extension {extension} in {database}: {error}")
+            self.report("error", f"cannot create the extension {extension} in {database}: {error}", "remove the cause, or the .extension")
 
 
 reconcile.Reconciler = Reconciler  # type: ignore[misc]

@@ -6,6 +6,8 @@
 
 -define(STATE, "@{state}").
 -define(SECRETS, "@{secrets}").
+%% The stack's definitions, if it has any. This Job has the file at the same path as the nodes.
+-define(DEFINITIONS, "@{definitions}").
 %% The tag of each user that this program created. It changes no other user.
 -define(TAG, statefulstack).
 %% A comment in the pattern for "configure", which marks each permission that this program set.
@@ -27,8 +29,7 @@ logins() ->
 attempt(Nodes, Logins, Deadline, Said) ->
     logins() =:= Logins orelse fail(["the declared logins have changed; the next attempt reads them again"]),
     try reconcile(restored(running(Nodes)), Logins) of
-        [] -> say("the logins are up to date", []);
-        Conflicts -> fail(Conflicts)
+        {Conflicts, Others} -> report(Conflicts, Others)
     catch
         throw:{unavailable, Why} ->
             Why =:= Said orelse say("waiting for RabbitMQ: ~ts", [Why]),
@@ -52,15 +53,90 @@ restored(Node) ->
         andalso throw({unavailable, "the definitions are not restored yet"}),
     Node.
 
-%% Returns the conflicts, which only a person can resolve.
+%% Only conflicts fail the Job, so that applications wait for their logins.
+report(Conflicts, Others) ->
+    Report = unicode:characters_to_binary([
+        [atom_to_list(Severity), ": ", re:replace(unicode:characters_to_binary([What, "; fix: ", Fix]), "[\r\n]", " ", [global]), "\n"]
+     || {Severity, What, Fix} <- Conflicts ++ Others
+    ]),
+    ok = file:write_file("/dev/termination-log", Report),
+    ok = io:setopts([{encoding, unicode}]),
+    io:put_chars(Report),
+    Conflicts =:= [] orelse halt(1),
+    say("the logins are up to date", []).
+
+%% Returns the conflicts of the logins, and the other differences that stay.
 reconcile(Node, Logins) ->
     Tags = maps:from_list([{value(user, User), value(tags, User)} || User <- call(Node, ?USERS, list_users, [])]),
     Declared = [{User, Password, Login, Access} || {Login, Access} <- Logins, {User, Password} <- users(Login)],
     [disable(Node, User) || {User, Own} <- maps:to_list(Tags), lists:member(?TAG, Own), not lists:keymember(User, 1, Declared)],
     [add_vhost(Node, list_to_binary(VHost)) || {_, Access} <- Logins, {VHost, own} <- Access],
-    lists:append([
+    Conflicts = lists:append([
         enable(Node, User, Password, maps:get(User, Tags, [?TAG]), Login, Access) || {User, Password, Login, Access} <- Declared
+    ]),
+    Grants = [
+        {warning, ["a grant names the virtual host ", VHost, ", which does not exist"], "create it, or remove the grant"}
+     || {_, Access} <- Logins, {VHost, _} <- Access, not call(Node, rabbit_vhost, exists, [list_to_binary(VHost)])
+    ],
+    {Conflicts, Grants ++ compare_definitions(Node, file:read_file(?DEFINITIONS))}.
+
+%% Nodes import the definitions only when they start, and skip the queues and exchanges that exist.
+compare_definitions(_, {error, enoent}) ->
+    [];
+compare_definitions(Node, {ok, Json}) ->
+    Declared = call(Node, rabbit_json, decode, [Json]),
+    Live = call(Node, rabbit_json, decode, [call(Node, rabbit_json, encode, [call(Node, rabbit_definitions, all_definitions, [])])]),
+    %% During a rollout, the import of a new file is still to come.
+    IsImported = rpc(Node, file, read_file, [?DEFINITIONS]) =:= {ok, Json},
+    Kinds = [{<<"vhosts">>, 'virtual host'}, {<<"queues">>, queue}, {<<"exchanges">>, exchange}, {<<"policies">>, policy}],
+    lists:append([
+        compare(Kind, Item, maps:get(identity(Item), Existing, missing), IsImported)
+     || {Key, Kind} <- Kinds,
+        Existing <- [maps:from_list([{identity(Each), Each} || Each <- maps:get(Key, Live, [])])],
+        Item = #{<<"name">> := Name} <- maps:get(Key, Declared, []),
+        Name =/= <<>>, string:prefix(Name, "amq.") =:= nomatch
     ]).
+
+identity(Item) -> maps:with([<<"vhost">>, <<"name">>], Item).
+
+compare(Kind, Item, missing, IsImported) ->
+    [{error, [title(Kind, Item), " does not exist"], import()} || IsImported, not is_temporary(properties(Kind, Item))];
+compare(Kind, Item, Live, IsImported) ->
+    Wanted = properties(Kind, Item),
+    Has = maps:merge(#{<<"x-queue-type">> => <<"classic">>}, properties(Kind, Live)),
+    Lacking = [Key || {Key, Value} <- maps:to_list(Wanted), maps:get(Key, Has, unset) /= Value],
+    %% RabbitMQ adds the default queue type by itself.
+    Surplus = maps:keys(arguments(Live)) -- [<<"x-queue-type">> | maps:keys(Wanted)],
+    What = [title(Kind, Item), " has ",
+            lists:join(", ", [[Key, " ", shown(Key, Has), " instead of ", shown(Key, Wanted)] || Key <- Lacking ++ Surplus])],
+    Severity = if Lacking =:= [] -> warning; true -> error end,
+    case {Lacking ++ Surplus, Kind} of
+        {[], _} -> [];
+        {_, policy} -> [{Severity, What, import()} || IsImported];
+        _ -> [{Severity, What, "RabbitMQ cannot change that. Declare what it has, or declare another name and move the clients there"}]
+    end.
+
+properties(Kind, Item) ->
+    Keys = [<<"durable">>, <<"auto_delete">>, <<"pattern">>, <<"apply-to">>, <<"priority">> | [<<"type">> || Kind =:= exchange]],
+    maps:merge(arguments(Item), maps:with(Keys, Item)).
+
+arguments(#{<<"arguments">> := Map}) when is_map(Map) -> Map;
+arguments(#{<<"definition">> := Map}) when is_map(Map) -> Map;
+arguments(_) -> #{}.
+
+is_temporary(#{<<"durable">> := false}) -> true;
+is_temporary(#{<<"auto_delete">> := true}) -> true;
+is_temporary(Properties) -> maps:is_key(<<"x-expires">>, Properties).
+
+title(Kind, Item) -> ["the ", atom_to_list(Kind), " ", maps:get(<<"name">>, Item), [[" in ", VHost] || #{<<"vhost">> := VHost} <- [Item]]].
+
+shown(Key, Properties) ->
+    case maps:get(Key, Properties, unset) of
+        Text when is_binary(Text) -> ["'", Text, "'"];
+        Value -> io_lib:format("~0tp", [Value])
+    end.
+
+import() -> "statefulstack shell {stack} -- rabbitmqctl import_definitions " ?DEFINITIONS.
 
 %% During a rotation, a login has two users.
 users(Login) ->
@@ -74,10 +150,10 @@ add_vhost(Node, VHost) ->
 enable(Node, User, Password, Tags, Login, Access) ->
     case {lists:member(?TAG, Tags), Password} of
         {false, _} ->
-            [["somebody else created the user ", User, ", so it is unchanged. Use another name, or hand it over with:"
-              " rabbitmqctl set_user_tags ", User, " statefulstack"]];
+            [{error, ["somebody else created the user ", User, ", so it is unchanged"],
+              ["use another name, or hand it over: statefulstack shell {stack} -- rabbitmqctl set_user_tags ", User, " statefulstack"]}];
         {true, <<>>} ->
-            [["the password of ", User, " is empty; put another into its Secret"]];
+            [{error, ["the password of ", User, " is empty"], "put another into its Secret"}];
         {true, _} ->
             has_password(stored_password(Node, User), Password) orelse set_password(Node, User, Tags, Password),
             set_permissions(Node, User, [{list_to_binary(VHost), patterns(Login, Kind)} || {VHost, Kind} <- Access]),
@@ -118,13 +194,8 @@ set_permissions(Node, User, Declared) ->
     Outdated =:= [] orelse close_connections(Node, User).
 
 grant(Node, User, VHost, Patterns) ->
-    case call(Node, rabbit_vhost, exists, [VHost]) of
-        true ->
-            Arguments = [User, VHost] ++ Patterns ++ [?ACTOR],
-            change(Node, ?USERS, set_permissions, Arguments, "set the permissions of ~ts on ~ts", [User, VHost]);
-        false ->
-            say("the virtual host ~ts does not exist; its grants take effect in the first run after it does", [VHost])
-    end.
+    call(Node, rabbit_vhost, exists, [VHost]) andalso
+        change(Node, ?USERS, set_permissions, [User, VHost] ++ Patterns ++ [?ACTOR], "set the permissions of ~ts on ~ts", [User, VHost]).
 
 close_connections(Node, User) ->
     call(Node, rabbit_networking, close_all_user_connections, [User, "its permissions were revoked"]).

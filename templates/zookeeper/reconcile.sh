@@ -56,7 +56,8 @@ compare() {
 }
 
 unsupported() {
-  echo "set the ACL of $1 by hand: ZooKeeper's CLI cannot express its name or one of its entries" >&2
+  echo "error: the ACL of $1 is not set, because ZooKeeper's CLI cannot express its name or one of its entries;" \
+    "fix: with another client, remove that entry or move the data to another name" | tee -a /dev/termination-log
   failed=1
   return 1
 }
@@ -94,6 +95,7 @@ write_ledger() {
 reconcile() (
   declare -A wanted=() managed=() revoked=() pairs=()
   failed=0 claims=()
+  : >/dev/termination-log
   # shellcheck disable=SC2086 # It holds several options.
   coproc CLI { exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 $CLIENT_JVMFLAGS -cp "$classes" \
     org.apache.zookeeper.ZooKeeperMain -server "$server" 2>&1; }

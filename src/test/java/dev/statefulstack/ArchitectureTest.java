@@ -45,6 +45,7 @@ class ArchitectureTest {
             "rules",
             "diagram",
             "change",
+            "drift",
             "live",
             "gitops",
             "daily",
@@ -153,9 +154,14 @@ class ArchitectureTest {
             onlyUses("live", "cluster", "health", "change", "manifest", "tree", "plan");
 
     @ArchTest
+    static final ArchRule driftKnowsNoSystem =
+            onlyUses("drift", "live", "cluster", "action", "change", "manifest", "check", "tree", "yaml", "plan");
+
+    @ArchTest
     static final ArchRule dailyOperationsKnowNoSystem = onlyUses(
             "daily",
             "live",
+            "drift",
             "gitops",
             "doctor",
             "secrets",
@@ -178,6 +184,7 @@ class ArchitectureTest {
             "apply",
             "backups",
             "live",
+            "drift",
             "gitops",
             "cluster",
             "action",
@@ -237,6 +244,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theCommandLineIsThin = onlyUses(
             "command",
+            "drift",
             "live",
             "daily",
             "health",

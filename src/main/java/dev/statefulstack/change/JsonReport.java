@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.tree.Position;
@@ -9,7 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON report of {@code plan}. */
-final class JsonReport {
+@Internal
+public final class JsonReport {
     private JsonReport() {}
 
     static Map<String, @Nullable Object> of(Change change) {
@@ -30,7 +32,7 @@ final class JsonReport {
     }
 
     /** One report for each environment, with its name. */
-    static List<Object> each(Map<String, Change> changes) {
+    public static List<Object> each(Map<String, Change> changes) {
         List<Object> environments = new ArrayList<>();
         changes.forEach((name, change) -> {
             Map<String, @Nullable Object> report = Json.object("environment", name);

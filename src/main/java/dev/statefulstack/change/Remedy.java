@@ -211,12 +211,8 @@ public final class Remedy {
 
     /** Deletes the PVCs of removed members, which would otherwise rejoin with stale data after a scale-up. */
     public Remedy withoutVolumes(StatefulSetPair set) {
-        List<Action> commands = new ArrayList<>();
-        for (String pod : set.isClaimDeleted() ? List.<String>of() : set.removedPods()) {
-            for (String claim : set.before().claimsOf(pod)) {
-                commands.add(Actions.deleteClaim(set.before(), claim));
-            }
-        }
+        List<Action> commands =
+                set.isClaimDeleted() ? List.of() : RemovedVolumes.deletions(set.before(), set.removedPods());
         return commands.isEmpty()
                 ? this
                 : after(RemovedVolumes.key(set), RemovedVolumes.title(set), set.keptPods() == 0 ? List.of() : commands);

@@ -1,7 +1,10 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Advice;
+import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.HashSet;
 import java.util.List;
 
@@ -21,13 +24,35 @@ public final class RemovedVolumes {
     }
 
     static String key(StatefulSetPair set) {
-        return "delete-volumes:" + set.after().name();
+        return key(set.after());
+    }
+
+    private static String key(Workload set) {
+        return "delete-volumes:" + set.name();
+    }
+
+    /** Deletes the PVCs of a StatefulSet that is removed, after earlier steps have moved its data to the kept pods. */
+    public static Remedy ofRemovedSet(Remedy remedy, Workload removed, List<String> kept) {
+        List<Action> commands =
+                removed.losesVolumesWhenDeleted() || kept.isEmpty() ? List.of() : deletions(removed, removed.pods());
+        return commands.isEmpty() ? remedy : remedy.after(key(removed), title(removed.pods(), kept), commands);
+    }
+
+    static List<Action> deletions(Workload set, List<String> pods) {
+        return pods.stream()
+                .flatMap(pod -> set.claimsOf(pod).stream())
+                .map(claim -> Actions.deleteClaim(set, claim))
+                .toList();
     }
 
     static String title(StatefulSetPair set) {
         List<String> removed = set.removedPods();
         List<String> kept = set.before().pods();
         kept.removeAll(new HashSet<>(removed));
+        return title(removed, kept);
+    }
+
+    private static String title(List<String> removed, List<String> kept) {
         return DELETE.print(ScaleChange.shown(removed), kept.isEmpty() ? null : ScaleChange.shown(kept)) + ".";
     }
 }

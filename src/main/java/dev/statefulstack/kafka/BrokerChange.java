@@ -4,6 +4,7 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.RemovedVolumes;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
@@ -199,12 +200,17 @@ final class BrokerChange {
                         FEWER,
                         gone.spot("spec", "replicas"),
                         "removed broker ids: " + ids(old) + "; remaining: " + ids,
-                        decommission(
-                                Remedy.steps().delete(gone.document()),
-                                old,
-                                old.set().pods(),
-                                staying.get(0),
-                                versions));
+                        RemovedVolumes.ofRemovedSet(
+                                decommission(
+                                        Remedy.steps().delete(gone.document()),
+                                        old,
+                                        old.set().pods(),
+                                        staying.get(0),
+                                        versions),
+                                old.set(),
+                                staying.stream()
+                                        .flatMap(each -> each.set().pods().stream())
+                                        .toList()));
             }
         }
     }

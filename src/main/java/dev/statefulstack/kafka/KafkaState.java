@@ -67,6 +67,8 @@ final class KafkaState {
                         tool[1],
                         "ledger",
                         LEDGER,
+                        "factor",
+                        Integer.toString(Math.min(3, settings.replicas())),
                         "authorizer",
                         Boolean.toString(hasAuthorizer(settings)),
                         "declared",

@@ -10,6 +10,16 @@ import java.util.TreeMap;
  * The users, permissions and other content that must exist in the servers, with the program that makes it so. The program waits for the
  * servers, can run any number of times, disables the logins that it created and that are no longer declared, and never deletes data.
  *
+ * <p>It reports each difference that stays in one line, both on standard output and in {@code /dev/termination-log}:
+ *
+ * <pre>
+ * error: the topic orders has replication factor 1 instead of 3; fix: statefulstack rebalance {stack} --factor orders=3
+ * warning: the topic mails has 6 partitions instead of 3; fix: declare 6, because Kafka cannot remove partitions
+ * </pre>
+ *
+ * <p>It exits with 1 if applications must wait for the fix, and otherwise with 0. A line {@code progress: topic 2 of 30} on standard output
+ * appears in the progress of {@code apply}.
+ *
  * @param files the program and its input by file name; they are mounted at {@link SecurePaths#DESIRED_STATE}
  * @param command runs the program in the {@link AdminClient}'s container, which also has the Secrets of the logins
  */

@@ -23,7 +23,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The Job that maintains the logins and their virtual hosts. Like {@code rabbitmqctl}, it connects with the Erlang cookie. */
+/** The Job that maintains the logins and their virtual hosts, and compares the definitions. Like {@code rabbitmqctl}, it connects with the Erlang cookie. */
 final class RabbitMqLogins {
     private static final String PROGRAM = "reconcile.escript";
     private static final String STATE = "logins.config";
@@ -53,7 +53,13 @@ final class RabbitMqLogins {
         files.put(
                 PROGRAM,
                 Template.load("rabbitmq/" + PROGRAM)
-                        .fill("state", DesiredState.path(STATE), "secrets", SecurePaths.LOGINS));
+                        .fill(
+                                "state",
+                                DesiredState.path(STATE),
+                                "secrets",
+                                SecurePaths.LOGINS,
+                                "definitions",
+                                RabbitMqStack.DEFINITIONS_FILE));
         if (RabbitMqSecurityMode.of(settings.security()).hasDistributionTls()) {
             files.put(Distribution.TLS_FILE, Distribution.tlsOptions());
         }
@@ -62,7 +68,12 @@ final class RabbitMqLogins {
         nodes.identity().members(settings.dns()).stream()
                 .limit(NODES)
                 .forEach(member -> command.add("rabbit@" + member.host()));
-        return new DesiredState(client(settings, nodes, DesiredState.path(Distribution.TLS_FILE)), files, command);
+        AdminClient client = client(settings, nodes, DesiredState.path(Distribution.TLS_FILE));
+        List<Storage.Files> definitions = nodes.storage().files().stream()
+                .filter(file -> file.mountPath().equals(RabbitMqStack.DEFINITIONS_FILE))
+                .toList();
+        Storage storage = client.storage().with(new Storage(List.of(), List.of(), definitions));
+        return new DesiredState(new AdminClient(client.container(), storage, client.reaches()), files, command);
     }
 
     /** Returns an Erlang term such as <code>{"mailer", [{"mailer", own}, {"orders", read}]}.</code> The names need no escaping. */

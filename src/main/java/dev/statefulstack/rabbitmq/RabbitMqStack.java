@@ -76,6 +76,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     private static final String FOLDER = "/etc/rabbitmq/";
     static final String TLS_FOLDER = FOLDER + "tls";
     static final String DEFINITIONS_FOLDER = FOLDER + "definitions";
+    static final String DEFINITIONS_FILE = DEFINITIONS_FOLDER + "/1-definitions.json";
 
     /** Quorum queues store absolute paths, so the mount path must not change. Source: tested with 3.10.8. */
     private static final String BITNAMI_DATA_DIRECTORY = "/opt/bitnami/rabbitmq/.rabbitmq/mnesia";
@@ -250,6 +251,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         Security security = settings.security();
         return RabbitMqSecurityMode.of(security).alwaysHasJob()
                         || !security.logins().isEmpty()
+                        || settings.options().find(DEFINITIONS) != null
                 ? RabbitMqLogins.desiredState(settings, plan)
                 : null;
     }
@@ -431,7 +433,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         }
         // The files are imported in alphabetical order, and permissions refer to the virtual hosts.
         Env.SecretKey users = options.get(USERS);
-        return node.file(DEFINITIONS_FOLDER + "/1-definitions.json", definitions)
+        return node.file(DEFINITIONS_FILE, definitions)
                 .secretFile(DEFINITIONS_FOLDER + "/2-users.json", users.secret(), users.key());
     }
 

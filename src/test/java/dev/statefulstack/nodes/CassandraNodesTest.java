@@ -142,6 +142,14 @@ class CassandraNodesTest {
                 scenario.type("kubectl -n production exec " + pod + " -c cassandra -- nodetool flush shop");
                 hasItsOwnCopy(scenario, pod);
             }
+
+            scenario.type(
+                    cqlsh
+                            + "\"ALTER KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}\"");
+            String three = one.replicas(3).yaml();
+            Drifts drifts = new Drifts(scenario);
+            drifts.compare("cassandra");
+            drifts.endsWith(drifts.reports(three, "the keyspace shop has SimpleStrategy"), three);
         }
     }
 

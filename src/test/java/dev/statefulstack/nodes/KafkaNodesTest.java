@@ -181,6 +181,14 @@ class KafkaNodesTest {
         try (Scenario scenario = new Scenario("kafka")) {
             start(scenario, Golden.read("kafka", "combined-apache-4.4-plaintext"));
             scenario.deleteByForce("kafka-2");
+
+            scenario.type(
+                    "statefulstack shell kafka -n production -- kafka-topics.sh --create --topic legacy --partitions 2 --replication-factor 1");
+            String declared = THREE.topic("legacy", 2, 3).yaml();
+            Drifts drifts = new Drifts(scenario);
+            drifts.endsWith(
+                    drifts.reports(declared, "the topic legacy has replication factor 1 instead of 3") + " --yes",
+                    declared);
         }
     }
 

@@ -107,6 +107,18 @@ class PostgreSqlNodesTest {
                             scenario.secret("shop-login-orders", "password"),
                             "SELECT tableowner FROM pg_tables WHERE tablename = 'kept'")))
                     .isEqualTo("orders:owner");
+
+            scenario.type("statefulstack shell shop -n production -- psql -c 'CREATE ROLE mailer'");
+            scenario.type("statefulstack shell shop -n production -- psql orders -c 'CREATE TYPE hstore AS ()'");
+            String more = one.login("orders")
+                    .login("mailer")
+                    .extension("orders", "hstore")
+                    .yaml();
+            Drifts drifts = new Drifts(scenario);
+            String fix = drifts.reports(
+                    more, "somebody else created the role mailer", "cannot create the extension hstore in orders");
+            scenario.type("statefulstack shell shop -n production -- psql orders -c 'DROP TYPE hstore'");
+            drifts.endsWith(fix, more);
         }
     }
 

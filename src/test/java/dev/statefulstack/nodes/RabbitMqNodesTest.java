@@ -9,6 +9,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import java.io.IOException;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -75,7 +76,29 @@ class RabbitMqNodesTest {
                     .hasMessageContaining("NOT_ALLOWED");
             client.ask("declare", orders + "/orders", "own");
             client.ask("read", alice, "events", "1");
+            definitionsDrift(scenario);
         }
+    }
+
+    /** A client has declared the queue {@code events} without a limit. */
+    private static void definitionsDrift(Scenario scenario) {
+        String json = """
+                {"vhosts": [{"name": "shop"}],
+                 "policies": [{"vhost": "shop", "name": "limit", "pattern": "^x", "definition": {"max-length": 9}}],
+                 "exchanges": [{"vhost": "shop", "name": "größe", "type": "topic", "durable": true, "auto_delete": false}],
+                 "queues": [{"vhost": "shop", "name": "events", "durable": true, "auto_delete": false, "arguments": {%s}}]}
+                """;
+        UnaryOperator<String> yaml = arguments -> THREE.replicas(1)
+                .definitions(json.formatted(arguments), "rabbitmq-users", "users.json")
+                .yaml();
+        Drifts drifts = new Drifts(scenario);
+        drifts.reports(
+                yaml.apply("\"x-max-length\": 5"), "the queue events in shop has x-max-length unset instead of 5");
+        scenario.update("the queue is declared as it is", yaml.apply(""));
+
+        scenario.type("statefulstack shell rabbitmq -n production -- rabbitmqctl clear_policy -p shop limit");
+        drifts.compare("rabbitmq");
+        drifts.endsWith(drifts.reports(yaml.apply(""), "the policy limit in shop does not exist"), yaml.apply(""));
     }
 
     /** Queues that the definitions declare get a replica on every node. */

@@ -307,7 +307,7 @@ public final class Scenario implements AutoCloseable {
                 "statefulstack apply --yes --timeout 20s " + file("refused.yaml", yaml) + " 2>&1 | tee -a apply.log");
         assertThat(refused.out()).contains("unhealthy", finding);
         assertThat(refused.exitCode()).isOne();
-        assertThat(statefulstack.run("plan --live manifests.yaml")).isEqualTo("nothing changes\n");
+        Drifts.assertNothingChanges(statefulstack.run("plan --live manifests.yaml"), finding);
     }
 
     /** Goes to other manifests by the steps of {@code plan --live}, word by word. */
@@ -365,7 +365,7 @@ public final class Scenario implements AutoCloseable {
         eventually("all have caught up after: " + what, caughtUp);
         String result = writes == null ? "" : "; longest wait %.1f s".formatted(writes.longestWait());
         eventually("the doctor has no complaint after: " + what, this::askServers);
-        assertThat(statefulstack.run("plan --live manifests.yaml")).as(what).isEqualTo("nothing changes\n");
+        Drifts.assertNothingChanges(statefulstack.run("plan --live manifests.yaml"), what);
         if (writes != null) {
             Set<Integer> lost = writes.lost();
             assertThat(mayLose || lost.isEmpty())

@@ -66,7 +66,7 @@ final class SimulatedCluster implements Kube, Timer {
         Arguments call = new Arguments(words);
         return switch (call.verb) {
             case "version" -> ok("Server Version: v1.33.0");
-            case "get", "describe" -> get(call, input);
+            case "get", "describe" -> JobPods.areSelected(call) ? ok(JobPods.printed(store)) : get(call, input);
             case "logs" ->
                 store.objects.containsKey(call.words.get(0)) ? ok(servers.catalog()) : notFound(call.words.get(0));
             case "apply" -> apply(call, input);

@@ -10,6 +10,7 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
 import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.Question;
+import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.secrets.CertificateExpiry;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
@@ -127,7 +128,7 @@ final class DoctorCommand implements Callable<Integer> {
             List<String> problems = new ArrayList<>();
             List<Document> objects = new ArrayList<>();
             ClusterReader reader = new ClusterReader(cluster.kube(), Duration.ofSeconds(timeout), problems);
-            Doctor doctor = file == null ? ofCluster(reader, objects) : ofFile(file, problems);
+            Doctor doctor = file == null ? ofCluster(reader, objects) : ofFile(file, objects, problems);
             if (!doctor.hasStatefulSets()) {
                 return refuse(problems.isEmpty() ? noStatefulSetMessage() : String.join("\n", problems));
             }
@@ -137,6 +138,8 @@ final class DoctorCommand implements Callable<Integer> {
             // Logs are read after df: an error that was logged after df showed free space is still current.
             Doctor.Report report = doctor.report(file == null ? reader.logs(doctor) : List.of(), answers);
             commands.out.print(KubectlText.inContext(cluster.context(), report.text()));
+            Drift drift = Drift.in(objects, file == null ? cluster.kube() : null);
+            commands.out.print(drift.text());
             for (CertificateExpiry expiry : certificates) {
                 commands.out.println(KubectlText.inContext(cluster.context(), Printable.text(expiry.toString())));
             }
@@ -144,7 +147,11 @@ final class DoctorCommand implements Callable<Integer> {
             if (!asksServers) {
                 commands.out.println(file == null ? NOT_ASKED : NOT_READ);
             }
-            return report.isHealthy() && certificates.stream().noneMatch(CertificateExpiry::hasExpired) ? 0 : 1;
+            return report.isHealthy()
+                            && !drift.hasErrors()
+                            && certificates.stream().noneMatch(CertificateExpiry::hasExpired)
+                    ? 0
+                    : 1;
         } catch (UnusableInputException e) {
             return refuse(e.getMessage());
         }
@@ -164,11 +171,11 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     /** A kind that is missing from the file may still exist in the cluster. */
-    private static Doctor ofFile(String file, List<String> problems) {
+    private static Doctor ofFile(String file, List<Document> objects, List<String> problems) {
         if (!file.equals("-") && !Files.exists(FileNames.path(file))) {
             throw new UnusableInputException("there is no file '" + file + "'; for a namespace, use -n " + file);
         }
-        List<Document> objects = Snapshot.read(file).documents();
+        objects.addAll(Snapshot.read(file).documents());
         List<String> unseen = ClusterReader.kindsWithout(objects);
         if (!unseen.isEmpty()) {
             problems.add("the file contains no " + String.join(", ", unseen));

@@ -7,6 +7,7 @@ import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
+import dev.statefulstack.internal.ops.drift.PlanDrift;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.script.UserCode;
@@ -139,6 +140,7 @@ final class PlanCommand implements Callable<Integer> {
         }
         try {
             boolean fails = false;
+            PlanDrift drift = new PlanDrift();
             boolean isSame = true;
             Map<String, Change> changes = new LinkedHashMap<>();
             boolean isIncomplete = false;
@@ -150,8 +152,11 @@ final class PlanCommand implements Callable<Integer> {
                         .change(was, to, prune)
                         .appliedBy(new Applier(appliedBy.tool(), prune && appliedBy != By.kubectl));
                 changes.put(comparison.environment(), change);
+                String differences = comparison.cluster() == null
+                        ? ""
+                        : drift.add(comparison.environment(), comparison.cluster(), comparison.now(), change);
                 if (format == Format.text && !areClusters) {
-                    out.print(comparison.heading() + text(comparison, change));
+                    out.print(comparison.heading() + text(comparison, change) + differences);
                 }
                 if (!change.hint().isEmpty()) {
                     err.println(change.hint());
@@ -159,7 +164,7 @@ final class PlanCommand implements Callable<Integer> {
                 if (comparison.cluster() != null) {
                     RestoreTimes.warnings(comparison.now()).forEach(err::println);
                 }
-                fails |= change.has(failing);
+                fails |= change.has(failing) || (drift.fails() && failing.contains(Effect.IGNORED));
                 isIncomplete |= change.isIncomplete();
                 isSame &= change.steps().isEmpty();
             }
@@ -170,10 +175,13 @@ final class PlanCommand implements Callable<Integer> {
                 out.print(PlanText.ofClusters(changes, change -> new PlanText(change, details).forPlan("")));
             }
             if (format == Format.json) {
-                out.print(versions.areNamed() ? Change.jsonOfAll(changes) : Change.json(changes));
+                out.print(
+                        versions.areNamed()
+                                ? Change.jsonOfAll(changes)
+                                : versions.isLive() ? drift.json(changes) : Change.json(changes));
             }
             if (format == Format.markdown) {
-                out.print(Change.markdown(changes));
+                out.print(Change.markdown(changes) + drift.markdown());
             }
             return isIncomplete ? 2 : fails ? 1 : 0;
         } catch (UnusableInputException e) {

@@ -80,10 +80,12 @@ public final class Apply {
         if (!options.ignoresGitOps()) {
             suspension.continueEarlier();
         }
+        DriftCheck drift = new DriftCheck(cluster, target.documents(), out);
         if (proposal.isEmpty()
                 && certificates.isEmpty()
                 && suspension.isEmpty()
                 && secrets.in(State.MISSING, State.MANUAL, State.REFUSED).isEmpty()) {
+            drift.runAlone(new Session(cluster, diagnostics, options, user, out), user);
             return;
         }
         proposal.check(options);
@@ -104,6 +106,7 @@ public final class Apply {
         session.locked(target.namespaces(), () -> {
             suspension.around(
                     session, hasSteps(proposal, secrets), () -> execute(session, proposal, secrets, certificates));
+            drift.run(session);
             session.log.heading("applied");
         });
     }

@@ -6,6 +6,7 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.live.LiveStack;
@@ -37,6 +38,13 @@ public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integ
                     "stopped: ",
                     "\nRun the same command to continue.",
                     () -> SessionConsole.run(session, action, (Operation.Routine) action.operation()));
+            if (!factors.isEmpty()) {
+                new DriftCheck(
+                                cluster,
+                                stack.sets().stream().map(Workload::document).toList(),
+                                out)
+                        .show(session);
+            }
             session.log.heading("rebalanced");
         });
     }

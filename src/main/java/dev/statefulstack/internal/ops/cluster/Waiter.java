@@ -35,6 +35,7 @@ public final class Waiter {
     }
 
     private final Set<String> expired = new HashSet<>();
+    private final ReconcileWatch jobs;
     private final Kube kube;
     private final Timer timer;
     private final ProgressLog log;
@@ -46,6 +47,7 @@ public final class Waiter {
         this.timer = timer;
         this.log = log;
         this.doctor = doctor;
+        jobs = new ReconcileWatch(kube, timer);
     }
 
     public void until(Duration timeout, List<String> namespaces, Supplier<Poll> condition) {
@@ -154,7 +156,7 @@ public final class Waiter {
                 log.line("warning: " + workload + " is gone. It has a TTL, so its result is unknown");
             }
         }
-        String readiness = Readiness.of(statuses);
+        String readiness = Readiness.of(statuses) + jobs.notes(statuses);
         return absent.isEmpty()
                 ? new Poll(isDone, readiness)
                 : Poll.pending(

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.daily;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.plan.Labels;
 import java.time.Instant;
@@ -27,7 +28,8 @@ record StackStatus(
         Value<Instant> restoreTest,
         Value<Instant> certificate,
         List<String> problems,
-        List<String> unseen) {
+        List<String> unseen,
+        Drift drift) {
     static final String NO_LEADER = "none";
     static final Instant NEVER = Instant.EPOCH;
 
@@ -44,10 +46,16 @@ record StackStatus(
                 Value.none(),
                 Value.none(),
                 List.of("it is in the manifests, but not in the cluster"),
-                List.of());
+                List.of(),
+                Drift.NONE);
     }
 
     boolean isWell() {
+        return needsNoDiagnosis() && !drift.hasErrors();
+    }
+
+    /** Drift comes with its own fix. */
+    boolean needsNoDiagnosis() {
         return problems.isEmpty() && unseen.isEmpty();
     }
 
@@ -56,7 +64,7 @@ record StackStatus(
             return "absent";
         }
         if (!isWell()) {
-            return problems.isEmpty() ? Value.UNKNOWN : "unhealthy";
+            return problems.isEmpty() && !drift.hasErrors() ? Value.UNKNOWN : "unhealthy";
         }
         return stack.isStopped() ? "stopped" : "healthy";
     }

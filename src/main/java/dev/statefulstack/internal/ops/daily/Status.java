@@ -2,10 +2,12 @@ package dev.statefulstack.internal.ops.daily;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
@@ -18,12 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes four calls for each namespace. */
+/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes six calls for each namespace. */
 @Internal
 public final class Status {
     private final List<StackStatus> stacks;
@@ -76,6 +79,8 @@ public final class Status {
         private final Answers answers;
         private final Map<String, BackupRuns> backups = new ConcurrentHashMap<>();
         private final Map<String, Expiries> certificates = new ConcurrentHashMap<>();
+        private final Map<String, Drift> drifts = new ConcurrentHashMap<>();
+        private final Map<String, String> unreadDrifts = new ConcurrentHashMap<>();
         private final Map<String, Suspensions> suspensions = new ConcurrentHashMap<>();
 
         Reader(Kube kube, Knowledge systems, Duration timeout, Instant now) {
@@ -123,12 +128,28 @@ public final class Status {
                 List<LiveStack> stacks = live.stream()
                         .filter(stack -> stack.namespace().equals(namespace))
                         .toList();
+                reads.add(() -> readDrift(namespace, stacks));
                 reads.add(() -> suspensions.put(namespace, Suspensions.read(kube, namespace)));
                 reads.add(() -> backups.put(namespace, new BackupRuns(kube, namespace)));
                 reads.add(() ->
                         certificates.put(namespace, new Expiries(kube, namespace, stacks, systems.credentials())));
             }
             return reads;
+        }
+
+        private void readDrift(String namespace, List<LiveStack> stacks) {
+            try {
+                drifts.put(
+                        namespace,
+                        Drift.read(
+                                kube,
+                                stacks.stream()
+                                        .flatMap(stack -> stack.sets().stream())
+                                        .map(Workload::document)
+                                        .toList()));
+            } catch (UnusableInputException e) {
+                unreadDrifts.put(namespace, String.valueOf(e.getMessage()));
+            }
         }
 
         StackStatus status(ServerChecks servers) {
@@ -150,6 +171,7 @@ public final class Status {
             Value<Instant> certificate =
                     Objects.requireNonNull(certificates.get(stack.namespace())).first(stack, now, findings);
             Objects.requireNonNull(suspensions.get(stack.namespace())).check(stack, findings);
+            Optional.ofNullable(unreadDrifts.get(stack.namespace())).ifPresent(findings.unseen::add);
             return new StackStatus(
                     stack,
                     false,
@@ -159,7 +181,8 @@ public final class Status {
                     test,
                     certificate,
                     masked(findings.problems),
-                    masked(findings.unseen));
+                    masked(findings.unseen),
+                    drifts.getOrDefault(stack.namespace(), Drift.NONE).of(stack));
         }
 
         private static List<String> masked(Set<String> lines) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The status as tables. With short stack names, they fit into 80 columns. */
 final class StatusText {
@@ -34,8 +35,13 @@ final class StatusText {
         for (StackStatus each : stacks) {
             text.append(withMembers && !each.members().isEmpty() ? "\n" + members(each) : "");
         }
+        String drift = stacks.stream()
+                .flatMap(each -> each.drift().parts().stream())
+                .distinct()
+                .collect(Collectors.joining());
+        text.append(drift.isEmpty() ? "" : "\n" + drift);
         List<StackStatus> unwell =
-                stacks.stream().filter(each -> !each.isWell()).toList();
+                stacks.stream().filter(each -> !each.needsNoDiagnosis()).toList();
         text.append(unwell.isEmpty() ? "" : "\n");
         for (StackStatus each : unwell) {
             each.problems().forEach(line -> text.append(Printable.line(name.apply(each) + ": " + line) + "\n"));
@@ -49,6 +55,7 @@ final class StatusText {
                         + KubectlText.inContext(
                                 context, KubectlText.statefulstack(namespace, "doctor", "--ask-servers"))
                         + "\n"));
+
         return text.toString();
     }
 

@@ -71,7 +71,7 @@ public final class ClusterReader {
         unseen.removeIf(kind -> result.isSuccess()
                 || (namesAllKinds && !result.err().contains("cannot list resource \"" + kind + "\"")));
         if (Doctor.needsCronJobs(objects)) {
-            Read cronJobs = list(namespace, "cronjobs");
+            Read cronJobs = list(namespace, "cronjobs,jobs");
             if (cronJobs.isUnknown()) {
                 problems.add("the CronJobs: " + cronJobs.result().problem());
             } else {

@@ -58,7 +58,7 @@ public final class Doctor {
 
     /** Whether the report needs the CronJobs besides these objects. */
     public static boolean needsCronJobs(List<Document> objects) {
-        return BackupProblems.haveRun(objects);
+        return BackupProblems.haveRun(objects) || objects.stream().anyMatch(Document::isGenerated);
     }
 
     public boolean hasStatefulSets() {

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.ops.secrets.DatedSecrets;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.plan.Backup;
+import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.stack.Environment;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,14 @@ final class RunningShop implements Kube {
               containerStatuses: [{name: %s, restartCount: 0, state: {running: {}}}]
             """;
 
+    private static final String RESYNC = """
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: %s-1, namespace: "%s", labels: %s}
+            spec: {containers: [{name: resync, volumeMounts: [{mountPath: %s}]}]}
+            status: {phase: Succeeded}
+            """;
     private static final String PATRONI = """
             {"members": [{"name": "db-0", "role": "replica", "state": "streaming", "lag": 3200000}, \
             {"name": "db-1", "role": "leader", "state": "running"}, \
@@ -77,9 +86,17 @@ final class RunningShop implements Kube {
     final List<String> calls = new CopyOnWriteArrayList<>();
 
     private final Map<String, Result> results = new LinkedHashMap<>();
+    private final StringBuilder resyncPods = new StringBuilder();
     private String objects;
 
     RunningShop(String manifests) {
+        Workload.in(Snapshot.ofText("manifests", manifests).documents()).stream()
+                .filter(each -> each.name().endsWith("-resync"))
+                .forEach(each -> resyncPods.append(RESYNC.formatted(
+                        each.name(),
+                        each.namespace(),
+                        each.podLabels().toString().replace("=", ": "),
+                        SecurePaths.DESIRED_STATE)));
         StringBuilder all = new StringBuilder(manifests);
         for (Workload set : Workload.statefulSetsIn(Snapshot.ofText("manifests", requested(manifests, "statefulsets"))
                 .documents())) {
@@ -170,6 +187,9 @@ final class RunningShop implements Kube {
     private String get(List<String> arguments) {
         if (arguments.contains("configmaps")) {
             return "";
+        }
+        if (arguments.toString().contains("-resync")) {
+            return resyncPods.toString();
         }
         String secrets = arguments.stream()
                 .filter(word -> word.startsWith("secret/"))

@@ -238,11 +238,11 @@ class StatusTest {
     @Test
     void callsForObjectsDoNotGrowWithTheStacksAndNoCommandRunsTwice() {
         shop.status(List.of(shop.stack("db")), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(5);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(7);
 
         shop.calls.clear();
         shop.status(shop.stacks(), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(5);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(7);
         assertThat(shop.calls)
                 .doesNotHaveDuplicates()
                 .allMatch(call -> call.matches("(?s)--namespace=shop (get|exec) .*"));

@@ -1,0 +1,168 @@
+package dev.statefulstack.internal.ops.cluster;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pod of a stack's reconcile Job or resync CronJob, and the report of its last finished attempt. {@link DesiredState} defines the format.
+ */
+@Internal
+public record ReconcileRun(Document pod) {
+    private static final Pattern LINE = Pattern.compile("(error|warning): (.+?); fix: (.+)", Pattern.DOTALL);
+
+    /** The kubelet keeps this many bytes of a termination message. All containers of a pod share three times as many. */
+    private static final int MESSAGE_BYTES = 4096;
+
+    /** The first attempts may fail while the servers start. */
+    private static final int ATTEMPTS = 3;
+
+    /** Whether a CronJob, a Job or a pod runs the program of a {@link DesiredState}. */
+    public static boolean reconciles(Document object) {
+        return object.kind().matches("CronJob|Job|Pod") && !container(object).isEmpty();
+    }
+
+    private static String container(Document object) {
+        return new Workload(object)
+                .containers().stream()
+                        .filter(each -> Nodes.maps(each, "volumeMounts").stream()
+                                .anyMatch(
+                                        mount -> Nodes.text(mount, "mountPath").equals(SecurePaths.DESIRED_STATE)))
+                        .map(each -> Nodes.text(each, "name"))
+                        .filter(name -> name.equals(DesiredState.JOB) || name.equals(DesiredState.CRON_JOB))
+                        .findFirst()
+                        .orElse("");
+    }
+
+    public static List<ReconcileRun> in(List<Document> objects) {
+        return objects.stream()
+                .filter(each -> each.kind().equals("Pod") && reconciles(each))
+                .map(ReconcileRun::new)
+                .toList();
+    }
+
+    /** Whether the last attempt has compared the servers with the declarations. */
+    public boolean hasReport() {
+        return hasSucceeded() || !parse(message(), "").isEmpty();
+    }
+
+    /** Whether the Job is retrying because of a difference that it has reported. */
+    public boolean isBlocked() {
+        return hasReport() && !hasSucceeded();
+    }
+
+    private boolean hasSucceeded() {
+        return Nodes.text(pod.root(), "status", "phase").equals("Succeeded")
+                || Nodes.text(exit(), "exitCode").equals("0");
+    }
+
+    /** Returns why the program keeps failing before it can report; empty if it does not. */
+    public String failure() {
+        MapNode status = status();
+        if (hasReport() || status == null || Nodes.integer(status, 0, "restartCount") < ATTEMPTS) {
+            return "";
+        }
+        return Nodes.text(exit(), "reason").equals("OOMKilled")
+                ? "it has exceeded its memory limit"
+                : message()
+                        .strip()
+                        .lines()
+                        .reduce((first, last) -> last)
+                        .orElse("exit code " + Nodes.text(exit(), "exitCode"));
+    }
+
+    /** Returns when the pod was created. Kubernetes' timestamps sort as strings. */
+    public String created() {
+        return Nodes.text(pod.root(), "metadata", "creationTimestamp");
+    }
+
+    /** Returns when the last finished attempt began. */
+    public String began() {
+        String time = Nodes.text(exit(), "startedAt");
+        return time.isEmpty() ? created() : time;
+    }
+
+    /** Returns when the newest attempt began, even if it has not finished. */
+    String lastStart() {
+        return isRunning() ? Nodes.text(status(), "state", "running", "startedAt") : began();
+    }
+
+    boolean isRunning() {
+        return Nodes.find(status(), "state", "running") != null;
+    }
+
+    /**
+     * Returns the report. One that is too long for the pod's status comes from its log.
+     *
+     * @param kube null if there is no cluster to read the log from
+     */
+    public List<Mismatch> report(String stack, @Nullable Kube kube) {
+        String target = stack + " -n " + pod.namespace();
+        List<Mismatch> kept = parse(message(), target);
+        if (!isTruncated()) {
+            return kept;
+        }
+        List<Mismatch> all = kube == null ? List.of() : parse(log(kube, "--previous=" + isRunning()), target);
+        if (!all.isEmpty() && all.size() >= kept.size()) {
+            return all;
+        }
+        // The unread part may have errors.
+        kept.add(new Mismatch(true, "the Job has found more differences, and its log could not be read", logCommand()));
+        return kept;
+    }
+
+    public String logCommand() {
+        return "kubectl -n " + pod.namespace() + " logs " + pod.name();
+    }
+
+    /** Returns the program's log; empty if it cannot be read. */
+    String log(Kube kube, String option) {
+        Kube.Result result =
+                kube.call(pod.namespace(), "", "logs", "pod/" + pod.name(), "--container=" + container(pod), option);
+        return result.isSuccess() ? result.out() : "";
+    }
+
+    private boolean isTruncated() {
+        int limit = Math.min(
+                MESSAGE_BYTES,
+                3 * MESSAGE_BYTES / new Workload(pod).allContainers().size());
+        return message().getBytes(StandardCharsets.UTF_8).length >= limit;
+    }
+
+    private static List<Mismatch> parse(String text, String target) {
+        List<Mismatch> found = new ArrayList<>();
+        text.lines()
+                .distinct()
+                .map(LINE::matcher)
+                .filter(Matcher::matches)
+                .forEach(line -> found.add(new Mismatch(
+                        line.group(1).equals("error"),
+                        line.group(2),
+                        line.group(3).replace("{stack}", target))));
+        return found;
+    }
+
+    private String message() {
+        return Nodes.text(exit(), "message");
+    }
+
+    private @Nullable Node exit() {
+        Node present = Nodes.find(status(), "state", "terminated");
+        return present == null ? Nodes.find(status(), "lastState", "terminated") : present;
+    }
+
+    private @Nullable MapNode status() {
+        return Nodes.named(Nodes.maps(pod.root(), "status", "containerStatuses"), container(pod));
+    }
+}

@@ -1,0 +1,5 @@
+/** Finds where the servers and PVCs of running stacks differ from their declarations. */
+@NullMarked
+package dev.statefulstack.internal.ops.drift;
+
+import org.jspecify.annotations.NullMarked;
