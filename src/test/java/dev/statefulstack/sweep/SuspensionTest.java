@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Applier;
+import dev.statefulstack.internal.ops.daily.Suspensions;
 import dev.statefulstack.internal.ops.gitops.Reconciler;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
+import dev.statefulstack.plan.Labels;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -110,6 +112,54 @@ class SuspensionTest {
 
         assertThat(outcome.output()).contains("somebody has resumed or synced");
         assertThat(cluster.witness.deleted).isEmpty();
+    }
+
+    /** Returns a cluster with the record of an unfinished run, and a suspended Kustomization. */
+    private static SimulatedCluster suspended(Procedure procedure, String manager, String mark) {
+        SimulatedCluster cluster = procedure.start();
+        new SuspensionRecord(new Reconciler.Name(Applier.Tool.FLUX, "shop", "shop"), "apply", "", List.of("shop/db"))
+                .save(cluster, "shop");
+        String patch =
+                "{spec: {suspend: true}, metadata: {annotations: {%ssuspended-for: %s}, managedFields: [{manager: %s, fieldsV1: {'f:spec': {'f:suspend': {}}}}]}}";
+        Store.merged(
+                reconciler(cluster),
+                Store.parse(patch.formatted(Labels.PREFIX, mark, manager)).get(0));
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "flux-client-side-apply, shop, true",
+        "flux-client-side-apply, null, true",
+        "flux-client-side-apply, billing, false",
+        "flux, shop, false",
+        "kubectl-patch, null, false"
+    })
+    void itLiftsOnlyItsOwnSuspension(String manager, String mark, boolean isOwn) {
+        Procedure unchanged = Reconciled.procedure(
+                Applier.Tool.FLUX,
+                Reconciled.BEFORE,
+                Reconciled.BEFORE,
+                Reconciled.BEFORE,
+                (before, manifests) -> Procedure.apply("", before, manifests));
+        SimulatedCluster cluster = suspended(unchanged, manager, mark);
+        assertThat(Suspensions.read(cluster, "shop").diagnoses())
+                .hasSize(isOwn ? 1 : 0)
+                .allMatch(text -> text.contains("shop/shop is suspended, because apply of shop/db has not finished"));
+
+        assertThat(unchanged.run(cluster, cluster).output()).contains(isOwn ? "resumed the" : "stays suspended");
+
+        assertThat(Reconciled.isRunning(cluster.store)).isEqualTo(isOwn);
+        assertThat(SuspensionRecord.in(cluster, "shop")).isEmpty();
+    }
+
+    @Test
+    void aStaleRecordDoesNotLetStepsRunUnderAnotherSuspension() {
+        Procedure procedure = Reconciled.apply(Applier.Tool.FLUX, Reconciled.AFTER);
+        SimulatedCluster cluster = suspended(procedure, "flux", "shop");
+
+        assertThat(procedure.run(cluster, cluster).output()).contains("nothing was changed", "is already suspended");
+        assertThat(Reconciled.isRunning(cluster.store)).isFalse();
     }
 
     @Test

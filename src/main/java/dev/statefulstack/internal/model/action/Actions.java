@@ -15,7 +15,9 @@ import java.util.Objects;
 @Internal
 public final class Actions {
     /** Flux reverts the fields of kubectl's own managers. Source: Flux FAQ, "Why are kubectl edits rolled back by Flux?". */
-    public static final String FLUX_KEEPS = "--field-manager=flux-client-side-apply";
+    public static final String FIELD_MANAGER = "flux-client-side-apply";
+
+    public static final String FLUX_KEEPS = "--field-manager=" + FIELD_MANAGER;
 
     /** Stands for the current time in an argument of a call that is only printed. */
     public static final String NOW = "<now>";

@@ -41,6 +41,9 @@ final class Suspension {
     private final Map<Reconciler.Name, SuspensionRecord> records = new LinkedHashMap<>();
     private final Map<Reconciler.Name, String> lastRequests = new HashMap<>();
 
+    /** The suspensions that this run has made, or found in force. */
+    private final Map<Reconciler.Name, SuspensionRecord> held = new HashMap<>();
+
     /** Creates one that suspends nothing yet. */
     Suspension(Cluster cluster, Target target, String command) {
         this.command = command;
@@ -81,13 +84,16 @@ final class Suspension {
                 if (found.isEmpty() || target.documents().stream().noneMatch(found.get()::lists)) {
                     continue;
                 }
-                if (found.get().isSuspended()
-                        && !(earlier.command().equals(command) && stacks.containsAll(earlier.stacks()))) {
+                boolean holds = earlier.holds(found.get());
+                if (holds && !(earlier.command().equals(command) && stacks.containsAll(earlier.stacks()))) {
                     throw StoppedException.failed(
                             Printable.line("nothing was changed, because an unfinished " + earlier.command() + " of "
                                             + String.join(", ", earlier.stacks()) + " has suspended "
                                             + earlier.reconciler())
                                     + "\n  fix: finish that command first. For a repair, add --ignore-gitops, and the tool stays suspended");
+                }
+                if (holds) {
+                    held.put(earlier.reconciler(), earlier);
                 }
                 record(earlier.reconciler(), found.get(), earlier.former());
             }
@@ -98,20 +104,29 @@ final class Suspension {
     void add(List<Document> live) {
         for (Reconciler.Name name : GitOps.reconcilers(kube, live)) {
             Reconciler reconciler = read(name);
-            if (!records.containsKey(name) || !reconciler.isSuspended()) {
+            if (!isOurs(name, reconciler)) {
                 check(name, reconciler);
                 record(name, reconciler, reconciler.switchValue());
             }
         }
     }
 
-    private void check(Reconciler.Name name, Reconciler reconciler) {
-        if (reconciler.isSuspended()) {
+    private boolean isOurs(Reconciler.Name name, Reconciler reconciler) {
+        SuspensionRecord record = held.get(name);
+        return record != null && record.holds(reconciler);
+    }
+
+    private void checkNotSuspendedByOthers(Reconciler.Name name, Reconciler reconciler) {
+        if (reconciler.isSuspended() && !isOurs(name, reconciler)) {
             throw StoppedException.failed(
                     "nothing was changed, because " + name + " is already suspended, or syncs only on request"
                             + "\n  why: somebody else decides when it syncs, and a sync would revert the change"
                             + "\n  fix: add --ignore-gitops, and merge the change before the next sync");
         }
+    }
+
+    private void check(Reconciler.Name name, Reconciler reconciler) {
+        checkNotSuspendedByOthers(name, reconciler);
         reconciler.transformation(target.documents()).ifPresent(field -> {
             throw StoppedException.failed("nothing was changed, because " + name + " builds its manifests with " + field
                     + "\n  why: the manifests that you named may differ from those that it applies"
@@ -146,6 +161,7 @@ final class Suspension {
     /** Returns the lines for the plan. */
     String text(boolean hasSteps) {
         return records.keySet().stream()
+                .filter(name -> hasSteps || held.containsKey(name))
                 .map(name -> Wrapping.lines(
                         "",
                         0,
@@ -170,7 +186,7 @@ final class Suspension {
                 session.lock.alsoCheck(this::checkSuspended);
             }
             work.run();
-            if (hasSteps || records.values().stream().anyMatch(each -> each.mayHold(kube))) {
+            if (hasSteps || held.values().stream().anyMatch(each -> each.mayHold(kube))) {
                 awaitMerge(session);
             }
             session.lock.check();
@@ -181,14 +197,16 @@ final class Suspension {
 
     private void suspend(Session session, SuspensionRecord record) {
         Reconciler.Name name = record.reconciler();
-        target.namespaces().forEach(namespace -> record.save(kube, namespace));
         Reconciler reconciler = read(name);
+        checkNotSuspendedByOthers(name, reconciler);
+        target.namespaces().forEach(namespace -> record.save(kube, namespace));
+        held.put(name, record);
         kube.write(
                 "suspend " + name + (name.tool() == Applier.Tool.ARGOCD ? " (this needs Argo CD 3.1 or later)" : ""),
-                () -> read(name).isSuspended(),
+                () -> record.holds(read(name)),
                 name.namespace(),
                 "",
-                patch(name, reconciler.patch(reconciler.suspendedValue())));
+                patch(name, record.marked(reconciler.patch(reconciler.suspendedValue()))));
         session.log.heading("suspended " + name);
         // A sync that began a moment ago is not in the status yet.
         cluster.timer().sleep(Waiter.POLL);
@@ -214,7 +232,7 @@ final class Suspension {
     private void checkSuspended() {
         for (Reconciler.Name name : lastRequests.keySet()) {
             Reconciler reconciler = read(name);
-            if (!reconciler.isSuspended()
+            if (!isOurs(name, reconciler)
                     || reconciler.isSyncing()
                     || !reconciler.lastRequest().equals(lastRequests.get(name))) {
                 throw StoppedException.failed(
@@ -256,14 +274,23 @@ final class Suspension {
         Reconciler.Name name = record.reconciler();
         Reconciler reconciler = read(name);
         // Whoever has changed the switch meanwhile, or removed the sync policy, has the last word.
-        if (reconciler.switchValue().equals(String.valueOf(reconciler.suspendedValue()))) {
+        if (isOurs(name, reconciler)) {
             kube.write(
                     "resume " + name,
                     () -> !read(name).isSuspended(),
                     name.namespace(),
                     "",
-                    patch(name, reconciler.resumingPatch(record.formerValue())));
+                    patch(name, SuspensionRecord.unmarked(reconciler.resumingPatch(record.formerValue()))));
             log.heading("resumed " + name);
+        } else if (reconciler.isSuspended()) {
+            log.heading(name + " stays suspended: somebody else has suspended it since");
+        } else if (record.hasMarked(reconciler)) {
+            kube.write(
+                    "remove an annotation of " + name,
+                    () -> !record.hasMarked(read(name)),
+                    name.namespace(),
+                    "",
+                    patch(name, SuspensionRecord.unmarked(Json.object())));
         }
         target.namespaces().forEach(namespace -> kube.deleteConfigMap(namespace, record.name()));
     }
@@ -273,11 +300,12 @@ final class Suspension {
         for (SuspensionRecord record : records.values()) {
             Reconciler.Name name = record.reconciler();
             try {
-                name.read(kube).filter(Reconciler::isSuspended).ifPresent(reconciler -> {
+                name.read(kube).filter(each -> isOurs(name, each)).ifPresent(reconciler -> {
                     log.heading(name + " is still suspended");
                     log.line("A run that finishes resumes it. To let it apply what Git has instead:");
                     log.line(shell.kubectl(
-                            name.namespace(), List.of(patch(name, reconciler.patch(record.formerValue())))));
+                            name.namespace(),
+                            List.of(patch(name, SuspensionRecord.unmarked(reconciler.patch(record.formerValue()))))));
                     target.namespaces()
                             .forEach(namespace ->
                                     log.line(shell.kubectl(namespace, List.of("delete", "configmap", record.name()))));

@@ -1,6 +1,8 @@
 package dev.statefulstack.internal.ops.daily;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
 import dev.statefulstack.internal.ops.live.LiveStack;
@@ -11,8 +13,9 @@ import java.util.List;
  *
  * @param problem why they are unknown; empty if they were read
  */
-record Suspensions(List<SuspensionRecord> records, String problem) {
-    static Suspensions read(Kube kube, String namespace) {
+@Internal
+public record Suspensions(List<SuspensionRecord> records, String problem) {
+    public static Suspensions read(Kube kube, String namespace) {
         try {
             return new Suspensions(
                     SuspensionRecord.in(kube, namespace).stream()
@@ -22,6 +25,17 @@ record Suspensions(List<SuspensionRecord> records, String problem) {
         } catch (UnusableInputException e) {
             return new Suspensions(List.of(), String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns a diagnosis of each for {@code doctor}. */
+    public List<String> diagnoses() {
+        return records.stream()
+                .map(
+                        each -> Printable.line(each.reconciler() + " is suspended, because " + each.command() + " of "
+                                        + String.join(", ", each.stacks()) + " has not finished")
+                                + "\n  why: it applies no commit meanwhile, also not for its other objects"
+                                + "\n  fix: unless that command is still running, run it again. It resumes the tool when Git has the same manifests")
+                .toList();
     }
 
     void check(LiveStack stack, Findings findings) {

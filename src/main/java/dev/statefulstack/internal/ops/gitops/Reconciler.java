@@ -6,6 +6,7 @@ import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Commit;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -87,6 +88,17 @@ public sealed interface Reconciler permits ArgoApplication, FluxKustomization {
     /** The same, so that a sync follows. */
     default Map<String, @Nullable Object> resumingPatch(@Nullable Boolean value) {
         return patch(value);
+    }
+
+    /**
+     * Whether somebody else has set the switch. The API server names the field manager that last changed a field, and neither tool's CLI
+     * uses ours.
+     */
+    default boolean isSwitchedByOthers() {
+        String[] path = switchPath().stream().map(key -> "f:" + key).toArray(String[]::new);
+        return Nodes.maps(live().root(), "metadata", "managedFields").stream()
+                .filter(fields -> Nodes.find(fields.get("fieldsV1"), path) != null)
+                .anyMatch(fields -> !Nodes.text(fields, "manager").equals(Actions.FIELD_MANAGER));
     }
 
     /** Returns why its own manager would undo a suspension; empty if none would. A parent leaves a field alone that Git does not set. */

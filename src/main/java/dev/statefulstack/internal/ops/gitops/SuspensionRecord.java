@@ -10,7 +10,9 @@ import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Sha256;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record SuspensionRecord(Reconciler.Name reconciler, String command, String former, List<String> stacks) {
     private static final String LABEL = Labels.PREFIX + "suspended";
+
+    /** On the reconciler: the namespaces for which it is suspended. Older releases do not set it. */
+    private static final String MARK = Labels.PREFIX + "suspended-for";
 
     /**
      * Reads those of a namespace.
@@ -83,10 +88,48 @@ public record SuspensionRecord(Reconciler.Name reconciler, String command, Strin
                 "-");
     }
 
-    /** False only with evidence that somebody has resumed or deleted the reconciler. */
+    /** Adds to a patch of the reconciler that it is suspended for these stacks. */
+    public Map<String, @Nullable Object> marked(Map<String, @Nullable Object> patch) {
+        return withMark(patch, String.join(",", namespaces()));
+    }
+
+    /** Adds the removal of that mark to a patch. */
+    public static Map<String, @Nullable Object> unmarked(Map<String, @Nullable Object> patch) {
+        return withMark(patch, null);
+    }
+
+    private static Map<String, @Nullable Object> withMark(Map<String, @Nullable Object> patch, @Nullable String mark) {
+        Map<String, @Nullable Object> both = new LinkedHashMap<>(patch);
+        both.put("metadata", Json.object("annotations", Json.object(MARK, mark)));
+        return both;
+    }
+
+    private List<String> namespaces() {
+        return stacks.stream().map(stack -> stack.split("/", 2)[0]).distinct().toList();
+    }
+
+    private static String mark(Reconciler live) {
+        return Nodes.text(live.live().root(), "metadata", "annotations", MARK);
+    }
+
+    public boolean hasMarked(Reconciler live) {
+        return !mark(live).isEmpty() && List.of(mark(live).split(",", -1)).containsAll(namespaces());
+    }
+
+    /**
+     * Whether the reconciler's present suspension is this one. The record outlives a resumption by hand, after which a person, or a run
+     * for another namespace, may have suspended it again.
+     */
+    public boolean holds(Reconciler live) {
+        return live.switchValue().equals(String.valueOf(live.suspendedValue()))
+                && !live.isSwitchedByOthers()
+                && (mark(live).isEmpty() || hasMarked(live));
+    }
+
+    /** False only with evidence that this suspension has ended. */
     public boolean mayHold(Kube kube) {
         try {
-            return reconciler.read(kube).filter(Reconciler::isSuspended).isPresent();
+            return reconciler.read(kube).filter(this::holds).isPresent();
         } catch (UnusableInputException unknown) {
             return true;
         }
