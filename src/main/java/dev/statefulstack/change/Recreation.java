@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -111,21 +112,31 @@ final class Recreation {
     }
 
     private void grow(Remedy remedy, String claim, String size) {
-        List<Action> commands = new ArrayList<>();
         // Skip the volumes of removed members.
-        List<String> staying = before.pods();
-        staying.retainAll(after.pods());
-        for (String pod : staying) {
-            commands.add(Actions.patch(
-                    before.document(),
-                    Selection.named(ResourceType.PVC, claim + "-" + pod),
-                    FieldValue.of(size, "spec", "resources", "requests", "storage")));
+        List<String> staying = members(before, after);
+        staying.retainAll(members(after, before));
+        List<String> claims = staying.stream().map(pod -> claim + "-" + pod).toList();
+        FieldValue request = FieldValue.of(size, "spec", "resources", "requests", "storage");
+        List<Action> commands = new ArrayList<>();
+        for (String name : claims) {
+            Action patch = Actions.patch(before.document(), Selection.named(ResourceType.PVC, name), request);
+            // A stack that has never run has no PVCs.
+            commands.add(before.replicas() == 0 ? patch.doneIf("\\(NotFound\\)") : patch);
         }
-        if (!staying.isEmpty()) {
-            commands.add(grown(staying.stream().map(pod -> claim + "-" + pod).toList(), size));
+        // A file system grows only while a pod mounts it.
+        if (!claims.isEmpty() && before.replicas() > 0) {
+            commands.add(grown(claims, size));
+        } else if (!claims.isEmpty() && after.replicas() > 0) {
+            remedy.then(Actions.rolled(after)).then(List.of(grown(claims, size)));
         }
         remedy.before(
                 "expand-volumes", "Expand the PVCs. Their StorageClass needs allowVolumeExpansion: true.", commands);
+    }
+
+    /** Returns the pods that have volumes. One that was scaled to zero by hand has those of the other version. */
+    private static List<String> members(Workload set, Workload other) {
+        Workload started = new Workload(StoppedWorkloads.started(set.document()));
+        return (started.replicas() > 0 ? started : new Workload(StoppedWorkloads.started(other.document()))).pods();
     }
 
     private Action grown(List<String> claims, String size) {
