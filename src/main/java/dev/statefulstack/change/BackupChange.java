@@ -105,9 +105,9 @@ final class BackupChange {
     private void checkSettings(Document cronJob) {
         String name = Nodes.text(
                 Nodes.named(new Workload(cronJob).volumes(), BackupPaths.SCRIPTS_VOLUME), "configMap", "name");
-        for (Document scripts : versions.after().in(cronJob.namespace())) {
+        for (Document scripts : versions.after().named(cronJob.namespace(), name)) {
             Pair pair = versions.pairOf(scripts);
-            if (pair.kind().equals("ConfigMap") && pair.name().equals(name) && pair.before() != null) {
+            if (pair.kind().equals("ConfigMap") && pair.before() != null) {
                 checkSettings(cronJob, pair, BackupSettingsFile.in(pair.before()), BackupSettingsFile.in(scripts));
             }
         }
@@ -153,8 +153,8 @@ final class BackupChange {
                 + HexFormat.of().formatHex(Sha256.of(settings.text()), 0, 6) + "; do $0 sleep 2; done";
         String busybox = BackupPaths.BUSYBOX;
         List<Action> waits = new ArrayList<>();
-        for (Workload set : Workload.statefulSetsIn(versions.after().in(cronJob.namespace()))) {
-            if (set.document().stackId().equals(cronJob.stackId()) && BackupJobs.hasAgent(set)) {
+        for (Workload set : Workload.statefulSetsIn(versions.after().ofStack(cronJob.stackId()))) {
+            if (BackupJobs.hasAgent(set)) {
                 for (String pod : set.pods()) {
                     waits.add(Actions.exec(
                             set,
@@ -182,10 +182,8 @@ final class BackupChange {
         boolean isAllowed =
                 Nodes.find(risk.object().document().root(), "metadata", "annotations", Document.ALLOW + FIRST.id())
                         != null;
-        for (Verdict other : verdicts.all()) {
-            if (!isAllowed && other.spot().object().document().stackId().equals(cronJob.stackId())) {
-                other.remedy().dropManualBackup();
-            }
+        if (!isAllowed) {
+            verdicts.of(cronJob.stackId()).forEach(other -> other.remedy().dropManualBackup());
         }
         verdicts.add(
                 Effect.IN_PLACE,
@@ -199,18 +197,15 @@ final class BackupChange {
 
     /** Returns null if the change does not risk the data of the stack. */
     private @Nullable Risk risk(String stack) {
-        for (Verdict verdict : verdicts.all()) {
+        for (Verdict verdict : verdicts.of(stack)) {
             Document document = verdict.spot().object().document();
             if (document.kind().matches("StatefulSet|PersistentVolumeClaim")
-                    && document.stackId().equals(stack)
                     && verdict.remedy().isIrreversible()) {
                 return new Risk(verdict.spot().object(), "a step deletes data, or ends the possibility of a rollback");
             }
         }
-        for (StatefulSetPair set : versions.sets()) {
-            if (set.after().document().stackId().equals(stack)
-                    && !set.after().claimTemplates().isEmpty()
-                    && !series(set.before()).equals(series(set.after()))) {
+        for (StatefulSetPair set : versions.setsOf(stack)) {
+            if (!set.after().claimTemplates().isEmpty() && !series(set.before()).equals(series(set.after()))) {
                 return new Risk(set.pair(), "the new version may write files that the old one cannot read");
             }
         }

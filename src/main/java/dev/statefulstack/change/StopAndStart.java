@@ -5,13 +5,21 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Wait;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Scaling a StatefulSet to zero, and back. Its pods remain members of their cluster meanwhile, so no system removes or admits
@@ -39,7 +47,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
             "only a running cluster can add or remove members: missing members take their data and votes with them, and"
                     + " new, empty ones can outvote those with data",
             "statefulstack");
-    private static final Rule NEEDS_PODS = Rule.error(
+    static final Rule NEEDS_PODS = Rule.error(
             "sts-change-needs-running-pods",
             "another part of the change has steps that cannot run while these pods are stopped",
             "statefulstack");
@@ -89,7 +97,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
             lines.add("still running: " + String.join(", ", running) + ". For them, these pods have failed: what needs"
                     + " their replicas or votes is unavailable. Move their data first if they will not return");
         }
-        if (versions.after().in(before.namespace()).stream().anyMatch(this::isActiveCronJob)) {
+        if (versions.after().ofStack(set.after().document().stackId()).stream().anyMatch(this::isActiveCronJob)) {
             lines.add("the stack's CronJobs are not suspended, and can fail meanwhile");
         }
         return new ScaleContract(Effect.AT_RISK, STOPPED, String.join("\n", lines), remedy);
@@ -97,7 +105,6 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     private boolean isActiveCronJob(Document document) {
         return document.kind().equals("CronJob")
-                && document.stackId().equals(set.after().document().stackId())
                 && !Nodes.text(document.root(), "spec", "suspend").equals("true");
     }
 
@@ -174,9 +181,8 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
     /** The stack's other StatefulSets, such as racks or Sentinels. */
     private List<StatefulSetPair> siblings() {
         String stack = set.after().document().stackId();
-        return versions.sets().stream()
-                .filter(other -> other.after().document().stackId().equals(stack)
-                        && !other.after().name().equals(set.after().name()))
+        return versions.setsOf(stack).stream()
+                .filter(other -> !other.after().name().equals(set.after().name()))
                 .toList();
     }
 
@@ -184,14 +190,36 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     /** Refuses what cannot be combined with a stop or a start. Reads the other verdicts, so it runs last. */
     static void checkOtherChanges(Versions versions, Verdicts verdicts) {
+        Map<String, List<Verdict>> involving = new HashMap<>();
+        for (Verdict verdict : verdicts.all()) {
+            stacksOf(verdict).forEach(stack -> Groups.add(involving, stack, verdict));
+        }
         for (StatefulSetPair set : versions.sets()) {
             if (set.before().replicas() == 0 || set.after().replicas() == 0) {
-                new StopAndStart(set, versions).checkOtherChanges(verdicts);
+                List<Verdict> others = Stream.of(set.after(), set.before())
+                        .map(each -> each.document().stackId())
+                        .distinct()
+                        .flatMap(stack -> involving.getOrDefault(stack, List.of()).stream())
+                        .toList();
+                new StopAndStart(set, versions).checkOtherChanges(others, verdicts);
             }
         }
     }
 
-    private void checkOtherChanges(Verdicts verdicts) {
+    /** Returns the verdict's stack, and those that its steps work on. */
+    private static Set<String> stacksOf(Verdict verdict) {
+        Remedy remedy = verdict.remedy();
+        Set<String> stacks = new HashSet<>(List.of(verdict.stackId()));
+        remedy.sequential().forEach(each -> stacks.add(each.document().stackId()));
+        Stream.concat(remedy.before().stream(), remedy.after().stream())
+                .flatMap(step -> step.actions().stream())
+                .map(Action::target)
+                .filter(Objects::nonNull)
+                .forEach(target -> stacks.add(target.stackId()));
+        return stacks;
+    }
+
+    private void checkOtherChanges(List<Verdict> others, Verdicts verdicts) {
         Spot spot = set.pair().spot("spec", "replicas");
         if (!set.starts() && set.before().hasPersistentVolumes() && (listsGrow() || listsShrink())) {
             verdicts.add(
@@ -217,7 +245,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
         if (!set.starts() && !set.stops() && !isDeclared) {
             return;
         }
-        String conflict = conflict(verdicts.all());
+        String conflict = conflict(others);
         if (!conflict.isEmpty()) {
             verdicts.add(
                     Effect.AT_RISK,
@@ -253,31 +281,32 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     private boolean needsPods(Verdict verdict) {
         Remedy remedy = verdict.remedy();
-        boolean isOfStack = verdict.spot()
-                .object()
-                .document()
-                .stackId()
-                .equals(set.after().document().stackId());
+        boolean isOfStack = verdict.stackId().equals(set.after().document().stackId());
         // A backup, a StatefulSet that must be ready before the next one starts, or a Job that connects to the servers.
         boolean needsThemBefore = (isOfStack && remedy.isFirst())
                 || (set.starts() && remedy.sequential().stream().anyMatch(each -> is(each.document())))
-                || runInPods(remedy.before());
-        boolean needsThemAfter = (isOfStack && !remedy.awaited().isEmpty()) || runInPods(remedy.after());
+                || needServers(remedy.before());
+        boolean needsThemAfter = (isOfStack && !remedy.awaited().isEmpty()) || needServers(remedy.after());
         return (needsThemBefore && !set.stops()) || (needsThemAfter && !set.starts());
     }
 
-    private boolean runInPods(List<Step> steps) {
-        return steps.stream().flatMap(step -> step.actions().stream()).anyMatch(this::runsInPod);
+    private boolean needServers(List<Step> steps) {
+        return steps.stream().flatMap(step -> step.actions().stream()).anyMatch(this::needsServers);
     }
 
-    private boolean runsInPod(Action action) {
+    /** Whether it runs in one of the pods, or needs a Job of the stack that cannot complete without them. */
+    private boolean needsServers(Action action) {
         Operation operation = action.operation();
         Document target = action.target();
-        return target != null
-                && is(target)
-                && (operation instanceof Operation.Exec
-                        || operation instanceof Operation.ExecWithId
-                        || operation instanceof Operation.ExecInShell);
+        if (target == null) {
+            return false;
+        }
+        boolean needsJob = operation instanceof Write.CreateJob
+                || (operation instanceof Wait.JobComplete
+                        && Nodes.text(target.root(), "spec", "suspend").equals("true"));
+        return needsJob
+                ? target.stackId().equals(set.after().document().stackId())
+                : is(target) && operation instanceof Operation.InPod;
     }
 
     private boolean is(Document document) {

@@ -61,10 +61,10 @@ final class StorageChange {
         if (after.replicas() == 0) {
             return "a stopped stack cannot copy its data";
         }
-        List<Workload> sets = Workload.statefulSetsIn(versions.after().in(after.namespace())).stream()
-                .filter(other ->
-                        other.document().stackId().equals(after.document().stackId())
-                                && versions.administration(other) != null)
+        List<Workload> sets = Workload.statefulSetsIn(
+                        versions.after().ofStack(after.document().stackId()))
+                .stream()
+                .filter(other -> versions.administration(other) != null)
                 .toList();
         return Objects.requireNonNull(versions.administration(after)).rebuild().obstacle(after, sets);
     }

@@ -2,13 +2,17 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Groups;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Collects verdicts. */
 @Internal
 public final class Verdicts {
     private final List<Verdict> all = new ArrayList<>();
+    private final Map<String, List<Verdict>> byStack = new LinkedHashMap<>();
 
     public void add(Effect effect, Rule rule, Spot spot, String what) {
         add(effect, rule, spot, what, "");
@@ -29,6 +33,12 @@ public final class Verdicts {
 
     void add(Verdict verdict) {
         all.add(verdict);
+        Groups.add(byStack, verdict.stackId(), verdict);
+    }
+
+    /** Returns those about the objects of one stack. */
+    List<Verdict> of(String stack) {
+        return List.copyOf(byStack.getOrDefault(stack, List.of()));
     }
 
     List<Verdict> all() {

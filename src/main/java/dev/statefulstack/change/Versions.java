@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ public final class Versions {
     private final List<Pair> pairs;
     private final Map<String, Pair> byKey = new HashMap<>();
     private final List<StatefulSetPair> sets;
+    private final Map<String, List<StatefulSetPair>> setsByStack = new HashMap<>();
     private final Map<String, Integer> podsByService = new HashMap<>();
     private final KubernetesVersion kubernetes;
 
@@ -44,6 +46,7 @@ public final class Versions {
         }
         found.sort(Comparator.comparing(set -> set.pair().document().key()));
         sets = List.copyOf(found);
+        sets.forEach(set -> Groups.add(setsByStack, set.after().document().stackId(), set));
         sets.forEach(
                 set -> podsByService.merge(service(set.after()), set.after().replicas(), Integer::sum));
     }
@@ -83,6 +86,11 @@ public final class Versions {
     /** The StatefulSets that are in both versions, sorted by name: a verdict about several is attached to the first. */
     public List<StatefulSetPair> sets() {
         return sets;
+    }
+
+    /** Returns those of the {@link #sets} with this {@link Document#stackId}. */
+    List<StatefulSetPair> setsOf(String stack) {
+        return setsByStack.getOrDefault(stack, List.of());
     }
 
     /** The object in both versions, by either of its documents. */

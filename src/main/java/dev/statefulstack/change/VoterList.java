@@ -1,6 +1,5 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -100,10 +99,9 @@ final class VoterList {
     static Set<String> named(Workload set, Documents documents) {
         Set<String> members = new TreeSet<>();
         peers(set.template(), set, 1, members);
-        Set<String> mounted = ConfigNames.in(set.template());
-        for (Document document : documents.in(set.namespace())) {
+        for (Document document : documents.configMapsOf(set)) {
             Node data = Nodes.find(document.root(), "data");
-            if (document.kind().equals("ConfigMap") && mounted.contains(document.name()) && data != null) {
+            if (data != null) {
                 peers(data, set, 1, members);
                 members.addAll(BootstrapGate.podsIn(Nodes.text(data, BootstrapGate.SYSTEM_FILE), set.name()));
             }

@@ -17,6 +17,7 @@ import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Version;
@@ -245,8 +246,8 @@ public final class ElasticsearchChange implements SystemComparison {
 
         /** Removing the list is safe: nodes that have formed a cluster do not need it. */
         void initialMasters() {
-            List<String> old = list(before, versions.before().in(set.before().namespace()));
-            List<String> now = list(after, versions.after().in(set.after().namespace()));
+            List<String> old = list(before, versions.before());
+            List<String> now = list(after, versions.after());
             if (now.isEmpty() || new TreeSet<>(old).equals(new TreeSet<>(now))) {
                 return;
             }
@@ -261,7 +262,7 @@ public final class ElasticsearchChange implements SystemComparison {
                                     + " once the cluster is green, and never set it again");
         }
 
-        private static List<String> list(Server server, List<Document> documents) {
+        private static List<String> list(Server server, Documents documents) {
             MapNode variable = server.variable(server.initialMastersSetting());
             if (variable == null) {
                 return List.of();
@@ -272,10 +273,8 @@ public final class ElasticsearchChange implements SystemComparison {
             }
             String map = Nodes.text(variable, "valueFrom", "configMapKeyRef", "name");
             String key = Nodes.text(variable, "valueFrom", "configMapKeyRef", "key");
-            for (Document document : documents) {
-                if (document.kind().equals("ConfigMap")
-                        && document.name().equals(map)
-                        && document.namespace().equals(server.set().namespace())) {
+            for (Document document : documents.named(server.set().namespace(), map)) {
+                if (document.kind().equals("ConfigMap")) {
                     return Server.items(Nodes.text(document.root(), "data", key));
                 }
             }

@@ -5,7 +5,7 @@ import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.DesiredState;
@@ -25,16 +25,15 @@ final class ExtensionChange {
     private ExtensionChange() {}
 
     static void check(StatefulSetPair set, Versions versions, Verdicts verdicts) {
-        List<Document> after = versions.after().in(set.after().namespace());
-        MapNode file = Patroni.file(set.after(), after);
+        Documents after = versions.after();
+        MapNode file = Patroni.file(set.after(), after.configMapsOf(set.after()));
         if (file == null) {
             return;
         }
         List<String> loaded =
                 Extension.librariesIn(Nodes.text(file, "patroni", "postgresql", "parameters", Extension.PRELOAD));
         List<Extension> kept = declared(set.after(), after);
-        for (Extension extension :
-                declared(set.before(), versions.before().in(set.before().namespace()))) {
+        for (Extension extension : declared(set.before(), versions.before())) {
             String stays = "the extension " + extension.name() + " stays in the database " + extension.database();
             if (!loaded.containsAll(extension.libraries())) {
                 verdicts.add(
@@ -50,11 +49,10 @@ final class ExtensionChange {
         }
     }
 
-    private static List<Extension> declared(Workload set, List<Document> manifests) {
+    private static List<Extension> declared(Workload set, Documents manifests) {
         String name = Task.name(set.name(), DesiredState.JOB);
-        return manifests.stream()
-                .filter(document ->
-                        document.kind().equals("ConfigMap") && document.name().equals(name))
+        return manifests.named(set.namespace(), name).stream()
+                .filter(document -> document.kind().equals("ConfigMap"))
                 .flatMap(map ->
                         Nodes.maps(Patroni.json(Nodes.text(map.root(), "data", PostgreSqlLogins.STATE)), "extensions")
                                 .stream())

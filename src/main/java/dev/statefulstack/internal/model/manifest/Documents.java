@@ -27,6 +27,8 @@ public final class Documents {
 
     private final List<Document> all;
     private final Map<String, List<Document>> byNamespace = new HashMap<>();
+    private final Map<String, List<Document>> byStack = new HashMap<>();
+    private final Map<String, List<Document>> byName = new HashMap<>();
     private final Map<String, Workload> byKey = new HashMap<>();
     private final Map<String, List<Workload>> workloads = new HashMap<>();
     private final Map<String, List<Workload>> byLabel = new HashMap<>();
@@ -38,6 +40,8 @@ public final class Documents {
         this.all = List.copyOf(all);
         for (Document document : all) {
             add(byNamespace, document.namespace(), document);
+            add(byStack, document.stackId(), document);
+            add(byName, document.namespace() + "/" + document.name(), document);
         }
         for (Workload workload : Workload.in(all)) {
             byKey.put(workload.document().key(), workload);
@@ -61,6 +65,24 @@ public final class Documents {
 
     public List<Document> in(String namespace) {
         return byNamespace.getOrDefault(namespace, List.of());
+    }
+
+    /** Returns the objects with this {@link Document#stackId}. */
+    public List<Document> ofStack(String stack) {
+        return byStack.getOrDefault(stack, List.of());
+    }
+
+    /** Returns the objects of any kind with this name. */
+    public List<Document> named(String namespace, String name) {
+        return byName.getOrDefault(namespace + "/" + name, List.of());
+    }
+
+    /** Returns the ConfigMaps that a workload's pods refer to. */
+    public List<Document> configMapsOf(Workload workload) {
+        return ConfigNames.in(workload.template()).stream()
+                .flatMap(name -> named(workload.namespace(), name).stream())
+                .filter(document -> document.kind().equals("ConfigMap"))
+                .toList();
     }
 
     /** The same workload in this version, whatever its template says. */

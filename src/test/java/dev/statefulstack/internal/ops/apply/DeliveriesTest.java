@@ -58,7 +58,7 @@ class DeliveriesTest {
     @Test
     void valkeyStopsOnlyIfItCannotAcceptTwoPasswords() {
         assertThat(steps(StatefulStack.valkey("db"), "db:password"))
-                .contains("--replicas=0 statefulset/db-sentinel", "This is downtime");
+                .contains("statefulset/db-sentinel --replicas=0", "This is downtime");
         assertThat(steps(StatefulStack.valkey("db").secure(), "db:password").lines())
                 .noneMatch(line -> line.contains("--replicas"))
                 .filteredOn(line -> line.contains("restartedAt"))
