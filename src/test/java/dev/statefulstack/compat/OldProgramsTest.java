@@ -45,7 +45,7 @@ class OldProgramsTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"c81d2de, 90", "57a3b75, 90", "9c5050a, 90", "9945a91, 40"})
+    @CsvSource({"c81d2de, 90", "57a3b75, 90", "9c5050a, 90", "9945a91, 40", "6c90cb7, 15"})
     void programsCompileAndGiveManifests(String commit, int fewestStacks) throws Exception {
         Path classes = compile(files(OLD.resolve(commit).resolve("programs"), ".java"));
         List<String> failed = new ArrayList<>();
@@ -95,7 +95,7 @@ class OldProgramsTest {
 
     /** The provider is compiled, {@code check} reads the folder as it was written then, and {@code generate} goes on with it. */
     @ParameterizedTest
-    @ValueSource(strings = {"c81d2de", "57a3b75", "9c5050a", "9945a91"})
+    @ValueSource(strings = {"c81d2de", "57a3b75", "9c5050a", "9945a91", "6c90cb7"})
     void aRepositoryGoesOn(String commit) throws IOException {
         Path repository = copy(OLD.resolve(commit).resolve("platform-repo"));
         Path classes = compile(files(repository.resolve("src/main/java"), ".java"));
@@ -121,7 +121,7 @@ class OldProgramsTest {
 
     /** Each has the exit code and, as JSON, at least the fields that it had. */
     @ParameterizedTest
-    @ValueSource(strings = {"c81d2de", "57a3b75", "9c5050a", "9945a91"})
+    @ValueSource(strings = {"c81d2de", "57a3b75", "9c5050a", "9945a91", "6c90cb7"})
     void commandLinesGiveTheSameAnswers(String commit) throws IOException {
         Path copy = copy(OLD.resolve(commit));
         List<String> failed = new ArrayList<>();
