@@ -194,10 +194,8 @@ final class Planner {
     }
 
     private Map<Document, String> dryRun(Predicate<Document> which) {
-        return cluster.dryRun(Snapshot.of(
-                target.manifests().name(),
-                target.documents().stream().filter(which).toList()));
-    }
+        return cluster.dryRun(target.manifests(), which);
+}
 
     private Change change(Snapshot live, Map<Document, String> answers) {
         return Change.between(live, target.manifests(), systems, version, version)

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.cluster;
 
+import java.util.function.Predicate;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StuckPods;
@@ -43,17 +44,8 @@ public final class Cluster {
     private static final Pattern UNKNOWN_TYPE =
             Pattern.compile("(error: )?resource mapping not found .*|ensure CRDs .*");
 
-    /** The prefix that kubectl adds to the API server's message. */
-    private static final Pattern PREAMBLE = Pattern.compile(
-            "(?s)^.*\"STDIN\": |^(error: )?resource mapping not found .*?: (?=no matches)|^Error from server [^:]*: ");
-
-    /** The message of Kubernetes' authorizers. Admission plugins word their denials differently. */
-    private static final Pattern NOT_ALLOWED = Pattern.compile(" cannot (create|patch|update|get) resource ");
-
-    private static final String WARNING = "Warning: ";
-
     /** Lists of a whole namespace can be large. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Pattern SERVER_VERSION = Pattern.compile("Server Version: v([0-9]+\\.[0-9]+)");
 
@@ -260,43 +252,14 @@ public final class Cluster {
      * @return the error for each object that could be validated; empty for those that the API server accepts
      */
     public Map<Document, String> dryRun(Snapshot version) {
-        List<Document> asked = version.documents().stream()
-                .filter(document -> !document.kind().equals("Secret"))
-                .toList();
-        Map<Document, String> answers = new LinkedHashMap<>();
-        if (asked.isEmpty()) {
-            return answers;
-        }
-        Kube.Result all = tryApply(asked);
-        all.err()
-                .lines()
-                // Other tools than kubectl apply leave that annotation out.
-                .filter(line -> line.startsWith(WARNING) && !line.contains("last-applied-configuration"))
-                .distinct()
-                .forEach(line -> err.println(Printable.line("the API server: " + Redactor.text(line))));
-        List<String> taken = new ArrayList<>(all.out().lines().toList());
-        boolean mayAsk = true;
-        for (Document document : asked) {
-            // kubectl prints the errors for several objects in no fixed order.
-            String noNamespace = "namespaces \"" + document.namespace() + "\" not found";
-            String answer = taken.remove(resource(document))
-                    ? ""
-                    : all.err().contains(noNamespace) ? noNamespace : refusal(document);
-            if (NOT_ALLOWED.matcher(answer).find()) {
-                mayAsk = false;
-            } else if (answer.isEmpty() || !lacksNamespaceOf(version, answer)) {
-                answers.put(document, PREAMBLE.matcher(answer).replaceFirst(""));
-            }
-        }
-        if (!mayAsk) {
-            err.println(
-                    "note: the server-side dry run skipped objects that you have no permission to apply. A dry run changes"
-                            + " nothing, but needs the same RBAC permissions.");
-        }
-        return answers;
-    }
+        return dryRun(version, document -> true); }
 
-    /** Whether the namespace is known not to exist. A user who may not read namespaces cannot create one either. */
+/** The same for some of the version's objects. They may depend on the others. */
+public Map<Document, String> dryRun(Snapshot version, Predicate<Document> which) {
+ return new DryRun(this, version.documents(), err).answers(which);
+}
+
+/** Whether the namespace is known not to exist. A user who may not read namespaces cannot create one either. */
     public boolean lacksNamespace(String namespace) {
         return !namespace.isEmpty()
                 && kube().readAs("name", "", "namespace/" + namespace)
@@ -304,32 +267,4 @@ public final class Cluster {
                         .isAbsent();
     }
 
-    /** Whether the only error is a missing namespace that the version itself creates. */
-    private static boolean lacksNamespaceOf(Snapshot version, String answer) {
-        return version.documents().stream()
-                .anyMatch(document -> document.kind().equals("Namespace")
-                        && answer.contains("namespaces \"" + document.name() + "\" not found"));
-    }
-
-    private String refusal(Document document) {
-        Kube.Result result = tryApply(List.of(document));
-        return result.isSuccess() ? "" : result.err();
-    }
-
-    /** A failure without a message is neither an acceptance nor a rejection. */
-    private Kube.Result tryApply(List<Document> documents) {
-        String yaml = YamlWriter.write(documents.stream().map(Document::root).toList());
-        Kube.Result result = kube.run(TIMEOUT, yaml, List.of("apply", "--dry-run=server", "-o", "name", "-f", "-"));
-        if (!result.isSuccess()
-                && (result.exitCode() != 1 || result.err().lines().allMatch(line -> line.startsWith(WARNING)))) {
-            throw new UnusableInputException("kubectl cannot run the server-side dry run: " + result.problem());
-        }
-        return result;
-    }
-
-    /** {@code statefulset.apps/kafka}. */
-    private static String resource(Document document) {
-        String group = document.group();
-        return document.kind().toLowerCase(Locale.ROOT) + (group.isEmpty() ? "" : "." + group) + "/" + document.name();
-    }
 }

@@ -1,0 +1,106 @@
+package dev.statefulstack.internal.ops.cluster;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.change.UnusableInputException;
+import java.io.PrintStream;
+import java.util.function.Predicate;
+import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.change.AppliedManifest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import dev.statefulstack.internal.model.manifest.Document;
+import java.util.List;
+
+/** A server-side dry run. It stores nothing, so it cannot validate an object whose {@link Prerequisites} the same apply changes. */
+final class DryRun {
+/** The prefix that kubectl adds to the API server's message. */
+    private static final Pattern PREAMBLE = Pattern.compile(
+            "(?s)^.*\"STDIN\": |^(error: )?resource mapping not found .*?: (?=no matches)|^Error from server [^:]*: ");
+
+    /** The message of Kubernetes' authorizers. Admission plugins word their denials differently. */
+    private static final Pattern NOT_ALLOWED = Pattern.compile(" cannot (create|patch|update|get) resource ");
+
+    private static final String WARNING = "Warning: ";
+
+    private final Cluster cluster;
+private final List<Document> manifests;
+private final PrintStream err;
+
+DryRun(Cluster cluster, List<Document> manifests, PrintStream err) { this.cluster = cluster; this.manifests = manifests; this.err = err; }
+
+/** Returns the error for each object that could be validated; empty for those that the API server accepts. */
+Map<Document, String> answers(Predicate<Document> which) {
+List<Document> asked = manifests.stream().filter(which).filter(document -> !document.kind().equals("Secret")).toList();
+Map<Document, String> answers = new LinkedHashMap<>();
+        if (asked.isEmpty()) {
+            return answers;
+        }
+        Kube.Result all = tryApply(asked);
+        all.err()
+                .lines()
+                // Other tools than kubectl apply leave that annotation out.
+                .filter(line -> line.startsWith(WARNING) && !line.contains("last-applied-configuration"))
+                .distinct()
+                .forEach(line -> err.println(Printable.line("the API server: " + Redactor.text(line))));
+        List<String> taken = new ArrayList<>(all.out().lines().toList());
+        boolean mayAsk = true;
+        for (Document document : asked) {
+            // kubectl prints the errors for several objects in no fixed order.
+            String noNamespace = "namespaces \"" + document.namespace() + "\" not found";
+            String answer = taken.remove(resource(document))
+                    ? ""
+                    : all.err().contains(noNamespace) ? noNamespace : refusal(document);
+            if (NOT_ALLOWED.matcher(answer).find()) {
+                mayAsk = false;
+            } else if (answer.isEmpty() || !awaitsPrerequisite(document, answer)) {
+                answers.put(document, PREAMBLE.matcher(answer).replaceFirst(""));
+            }
+        }
+        if (!mayAsk) {
+            err.println(
+                    "note: the server-side dry run skipped objects that you have no permission to apply. A dry run changes"
+                            + " nothing, but needs the same RBAC permissions.");
+        }
+        return answers;
+    }
+
+    
+/** Whether applying the manifests can remove the error's cause. A prerequisite that the cluster already has changes nothing. */
+private boolean awaitsPrerequisite(Document rejected, String error) {
+    for (Document prerequisite : Prerequisites.behind(error, rejected, manifests)) {
+        // A missing object is normal in a first apply, and needs no note.
+        if (error.contains("\" not found")) { return true; }
+        if (!AppliedManifest.isIn(cluster.live(List.of(prerequisite)), prerequisite)) {
+            err.println(Printable.line("note: the server-side dry run skipped " + rejected + ", which depends on the new " + prerequisite));
+            return true;
+        }
+    }
+    return false;
+}
+
+    private String refusal(Document document) {
+        Kube.Result result = tryApply(List.of(document));
+        return result.isSuccess() ? "" : result.err();
+    }
+
+    /** A failure without a message is neither an acceptance nor a rejection. */
+    private Kube.Result tryApply(List<Document> documents) {
+        String yaml = YamlWriter.write(documents.stream().map(Document::root).toList());
+        Kube.Result result = cluster.kube().run(Cluster.TIMEOUT, yaml, List.of("apply", "--dry-run=server", "-o", "name", "-f", "-"));
+        if (!result.isSuccess()
+                && (result.exitCode() != 1 || result.err().lines().allMatch(line -> line.startsWith(WARNING)))) {
+            throw new UnusableInputException("kubectl cannot run the server-side dry run: " + result.problem());
+        }
+        return result;
+    }
+
+    /** {@code statefulset.apps/kafka}. */
+    private static String resource(Document document) {
+        String group = document.group();
+        return document.kind().toLowerCase(Locale.ROOT) + (group.isEmpty() ? "" : "." + group) + "/" + document.name();
+    }
+}
