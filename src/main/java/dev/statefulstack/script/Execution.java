@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * JDK 22 it also instruments every class so that an interactive user can stop it.
  */
 abstract class Execution implements ExecutionControl, ExecutionControlProvider {
-    /** The forbidden call, such as {@code System.exit}, that prevented a class from loading; or null. */
+    /** Returns the lines of the classes that were compiled since it was last asked. */
+Supplier<List<Recording.Line>> newLines = List::of;
+
+/** The forbidden call, such as {@code System.exit}, that prevented a class from loading; or null. */
     abstract @Nullable String refused();
 
     /** Wraps a statement's exception for jshell. */

@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs what jshell compiles, and records it. */
 final class LiveExecution extends Execution {
-    private final ScriptClasses classes = new ScriptClasses();
+    private final ScriptClasses classes;
     private final Recording recording;
     private @Nullable String refused;
 
-    LiveExecution(Recording recording) {
+    LiveExecution(Script script, Recording recording) { classes = new ScriptClasses(script);
         this.recording = recording;
     }
 
@@ -35,7 +35,8 @@ final class LiveExecution extends Execution {
     /** The return value is unused. */
     @Override
     public String invoke(String className, String method) throws RunException {
-        recording.add(new Recording.Call(className, method));
+        for (Recording.Line line : newLines.get()) { classes.add(line); recording.add(line); }
+recording.add(new Recording.Call(className, method));
         try {
             classes.call(className, method);
             return "";

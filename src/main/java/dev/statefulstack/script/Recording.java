@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A record of a script's run: the classes that its statements compiled to, and the calls into them. */
 final class Recording {
     /** "SSR" and the format version. */
-    private static final int MAGIC = 0x53535201;
+    private static final int MAGIC = 0x53535202;
 
     private static final int CHECKSUM_BYTES = Long.BYTES;
 
@@ -31,7 +31,10 @@ final class Recording {
     /** A static method without parameters was called. */
     record Call(String className, String method) implements Step {}
 
-    /** The compiler printed a warning. */
+    /** A line of a top-level class has the code at this offset of the script. */
+record Line(String className, int line, int offset) implements Step {}
+
+/** The compiler printed a warning. */
     record Warning(String text) implements Step {}
 
     private final List<Step> steps = new ArrayList<>();
@@ -67,7 +70,8 @@ final class Recording {
                 out.writeByte('C');
                 write(out, call.className());
                 write(out, call.method());
-            } else if (step instanceof Warning warning) {
+            } else if (step instanceof Line line) { out.writeByte('N'); write(out, line.className()); out.writeInt(line.line()); out.writeInt(line.offset());
+} else if (step instanceof Warning warning) {
                 out.writeByte('W');
                 write(out, warning.text());
             }
@@ -99,7 +103,8 @@ final class Recording {
             case 'S' -> new Statement(in.readInt());
             case 'L' -> new Load(readText(in), readBytes(in));
             case 'C' -> new Call(readText(in), readText(in));
-            case 'W' -> new Warning(readText(in));
+            case 'N' -> new Line(readText(in), in.readInt(), in.readInt());
+case 'W' -> new Warning(readText(in));
             default -> throw new IOException("no step: " + kind);
         };
     }

@@ -11,12 +11,23 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>The parent of jshell's loader is the system class loader, which lacks this library under Maven. A class path given
  * to jshell would load a second copy of the library, whose {@code emit} has no receiver.
  */
-final class ScriptClasses extends ClassLoader {
+final class ScriptClasses extends ClassLoader implements ScriptLines {
+private final Script script;
+private final Map<String, Integer> offsets = new ConcurrentHashMap<>();
     private final Map<String, byte[]> bytecode = new ConcurrentHashMap<>();
 
-    ScriptClasses() {
-        super("script", ScriptClasses.class.getClassLoader());
-    }
+    ScriptClasses(Script script) { super("script", ScriptClasses.class.getClassLoader()); this.script = script; }
+
+void add(Recording.Line line) { offsets.putIfAbsent(line.className() + ":" + line.line(), line.offset()); }
+
+@Override
+public String locate(String className, int line) {
+// A nested class has the lines of the class around it.
+for (int end = className.length(); end > 0; end = className.lastIndexOf('$', end - 1)) {
+ Integer offset = offsets.get(className.substring(0, end) + ":" + line);
+ if (offset != null) { return script.line(offset); }
+}
+return ""; }
 
     /** Adds a class, which is defined on first use. */
     void add(String name, byte[] bytes) {

@@ -112,7 +112,7 @@ public final class ScriptRunner {
     private StackGroup compile(Script script, ScriptCache.@Nullable Entry entry, String environment) throws Problem {
         Recording recording = new Recording();
         Emissions emissions;
-        try (Session session = new Session(script, err::println, new LiveExecution(recording), recording)) {
+        try (Session session = new Session(script, err::println, new LiveExecution(script, recording), recording)) {
             emissions = run(session, environment);
         }
         if (entry != null) {

@@ -63,14 +63,16 @@ final class CallSite {
                 || name.startsWith("jdk.internal.reflect.");
     }
 
-    /** Returns false in scripts, where the script runner supplies the line. */
-    boolean isKnown() {
-        return frame != null && !frame.getClassName().startsWith(JSHELL);
+    /** Returns whether the call is in a Java source file, as opposed to a script. */
+boolean isInJavaFile() {
+return frame != null && !frame.getClassName().startsWith(JSHELL);
     }
 
     /** {@code PlatformStacks.java:42}; empty where it is not known. */
     @Override
     public String toString() {
-        return frame == null || !isKnown() ? "" : frame.getFileName() + ":" + frame.getLineNumber();
+        if (frame != null && frame.getDeclaringClass().getClassLoader() instanceof ScriptLines script) {
+return script.locate(frame.getClassName(), frame.getLineNumber()); }
+return frame == null || !isInJavaFile() ? "" : frame.getFileName() + ":" + frame.getLineNumber();
     }
 }

@@ -31,7 +31,7 @@ public final class StackGroup {
         /** Returns the source location that created or added the stack. It is an object, because a {@link Document} formats it lazily. */
         public Object origin() {
             return stack instanceof StackBase<?> ours
-                            && ours.options().creationSite().isKnown()
+                            && ours.options().creationSite().isInJavaFile()
                     ? ours.options().creationSite()
                     : line;
         }

@@ -387,4 +387,21 @@ class ScriptCacheTest {
             assertThat(left).hasSize(1);
         }
     }
+
+@Test
+void findingsNameTheLinesOfTheirOptionsInBothRuns() throws IOException {
+write("""
+    KafkaStack even(KafkaStack stack) {
+        return stack.replicas(4);
+    }
+    var etcd = StatefulStack.etcd("etcd")
+        // More is not better.
+        .replicas(6)
+        .namespace("production");
+    emit(Environment.only(etcd, even(StatefulStack.kafka("kafka").namespace("production"))));
+    """);
+Outcome compiled = run(cache);
+assertThat(compiled.err()).contains(".replicas(4)  (" + file + ":2)", ".replicas(6)  (" + file + ":6)");
+assertThat(run(cache)).isEqualTo(compiled);
+}
 }

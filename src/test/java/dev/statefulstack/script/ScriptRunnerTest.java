@@ -167,7 +167,7 @@ class ScriptRunnerTest {
                 row(
                         "a warning at the line of its emit statement",
                         "\n\nemit(\n  StatefulStack.kafka(\"kafka\").namespace(\"production\").replicas(4));",
-                        "warning  kafka-even-voters  kafka: .replicas(4)  (script.jsh:3)"),
+                        "warning  kafka-even-voters  kafka: .replicas(4)  (script.jsh:4)"),
                 row(
                         "an info at the line of its emit statement",
                         GOOD + "emit(StatefulStack.kafka(\"other\"));",
@@ -319,8 +319,7 @@ class ScriptRunnerTest {
                         "an edit that fails",
                         "emit(StatefulStack.kafka(\"kafka\").namespace(\"production\")\n"
                                 + "  .edit(StatefulSet.class, \"kafka\", set -> { throw new IllegalStateException(\"no\"); }));",
-                        "error  edit-failed",
-                        "(script.jsh:1)"),
+                        "error  edit-failed", "(script.jsh:2)"),
                 row(
                         "one stack twice, in two calls",
                         GOOD + "emit(StatefulStack.kafka(\"other\").namespace(\"production\"));\n" + GOOD,
