@@ -402,7 +402,7 @@ public final class Snapshot {
                 || after.documents.stream().anyMatch(document -> keys.contains(document.key()));
     }
 
-    private Snapshot only(VersionFiles.Content content) {
+    Snapshot only(VersionFiles.Content content) {
         return new Snapshot(name, content, null, revision, complete, part, whole);
     }
 

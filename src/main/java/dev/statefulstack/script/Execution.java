@@ -1,6 +1,8 @@
 package dev.statefulstack.script;
 
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
 import jdk.jshell.spi.ExecutionEnv;
@@ -16,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class Execution implements ExecutionControl, ExecutionControlProvider {
     /** Returns the lines of the classes that were compiled since it was last asked. */
-Supplier<List<Recording.Line>> newLines = List::of;
+    Supplier<List<Recording.Line>> newLines = List::of;
 
-/** The forbidden call, such as {@code System.exit}, that prevented a class from loading; or null. */
+    /** The forbidden call, such as {@code System.exit}, that prevented a class from loading; or null. */
     abstract @Nullable String refused();
 
     /** Wraps a statement's exception for jshell. */

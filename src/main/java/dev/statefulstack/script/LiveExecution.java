@@ -8,7 +8,8 @@ final class LiveExecution extends Execution {
     private final Recording recording;
     private @Nullable String refused;
 
-    LiveExecution(Script script, Recording recording) { classes = new ScriptClasses(script);
+    LiveExecution(Script script, Recording recording) {
+        classes = new ScriptClasses(script);
         this.recording = recording;
     }
 
@@ -35,8 +36,11 @@ final class LiveExecution extends Execution {
     /** The return value is unused. */
     @Override
     public String invoke(String className, String method) throws RunException {
-        for (Recording.Line line : newLines.get()) { classes.add(line); recording.add(line); }
-recording.add(new Recording.Call(className, method));
+        for (Recording.Line line : newLines.get()) {
+            classes.add(line);
+            recording.add(line);
+        }
+        recording.add(new Recording.Call(className, method));
         try {
             classes.call(className, method);
             return "";

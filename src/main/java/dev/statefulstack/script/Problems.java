@@ -30,10 +30,13 @@ final class Problems {
     }
 
     void begins(Snippet snippet, int start) {
-        starts.put(snippet.id(), start); }
+        starts.put(snippet.id(), start);
+    }
 
-/** Returns a snippet's offset in the script. Only the running one has not been registered yet. */
-int start(Snippet snippet, int running) { return starts.getOrDefault(snippet.id(), running); }
+    /** Returns a snippet's offset in the script. Only the running one has not been registered yet. */
+    int start(Snippet snippet, int running) {
+        return starts.getOrDefault(snippet.id(), running);
+    }
 
     Problem command(int start) {
         String line = script.text().substring(start).lines().findFirst().orElse("");

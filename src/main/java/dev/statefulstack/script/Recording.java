@@ -32,9 +32,9 @@ final class Recording {
     record Call(String className, String method) implements Step {}
 
     /** A line of a top-level class has the code at this offset of the script. */
-record Line(String className, int line, int offset) implements Step {}
+    record Line(String className, int line, int offset) implements Step {}
 
-/** The compiler printed a warning. */
+    /** The compiler printed a warning. */
     record Warning(String text) implements Step {}
 
     private final List<Step> steps = new ArrayList<>();
@@ -70,8 +70,12 @@ record Line(String className, int line, int offset) implements Step {}
                 out.writeByte('C');
                 write(out, call.className());
                 write(out, call.method());
-            } else if (step instanceof Line line) { out.writeByte('N'); write(out, line.className()); out.writeInt(line.line()); out.writeInt(line.offset());
-} else if (step instanceof Warning warning) {
+            } else if (step instanceof Line line) {
+                out.writeByte('N');
+                write(out, line.className());
+                out.writeInt(line.line());
+                out.writeInt(line.offset());
+            } else if (step instanceof Warning warning) {
                 out.writeByte('W');
                 write(out, warning.text());
             }
@@ -104,7 +108,7 @@ record Line(String className, int line, int offset) implements Step {}
             case 'L' -> new Load(readText(in), readBytes(in));
             case 'C' -> new Call(readText(in), readText(in));
             case 'N' -> new Line(readText(in), in.readInt(), in.readInt());
-case 'W' -> new Warning(readText(in));
+            case 'W' -> new Warning(readText(in));
             default -> throw new IOException("no step: " + kind);
         };
     }

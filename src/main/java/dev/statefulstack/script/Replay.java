@@ -12,7 +12,8 @@ final class Replay implements Evaluation {
 
     /** @param warnings receives the recorded compiler warnings */
     Replay(Script script, Recording recording, PrintStream warnings) {
-        this.script = script; classes = new ScriptClasses(script);
+        this.script = script;
+        classes = new ScriptClasses(script);
         this.recording = recording;
         this.warnings = warnings;
     }
@@ -30,7 +31,9 @@ final class Replay implements Evaluation {
                 running = statement.start();
             } else if (step instanceof Recording.Load load) {
                 classes.add(load.name(), load.bytes());
-            } else if (step instanceof Recording.Line line) { classes.add(line); } else if (step instanceof Recording.Warning warning) {
+            } else if (step instanceof Recording.Line line) {
+                classes.add(line);
+            } else if (step instanceof Recording.Warning warning) {
                 warnings.println(warning.text());
             } else if (step instanceof Recording.Call call) {
                 call(call, calls++);

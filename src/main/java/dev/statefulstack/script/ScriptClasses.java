@@ -1,5 +1,6 @@
 package dev.statefulstack.script;
 
+import dev.statefulstack.stack.ScriptLines;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -12,22 +13,30 @@ import java.util.concurrent.ConcurrentHashMap;
  * to jshell would load a second copy of the library, whose {@code emit} has no receiver.
  */
 final class ScriptClasses extends ClassLoader implements ScriptLines {
-private final Script script;
-private final Map<String, Integer> offsets = new ConcurrentHashMap<>();
+    private final Script script;
+    private final Map<String, Integer> offsets = new ConcurrentHashMap<>();
     private final Map<String, byte[]> bytecode = new ConcurrentHashMap<>();
 
-    ScriptClasses(Script script) { super("script", ScriptClasses.class.getClassLoader()); this.script = script; }
+    ScriptClasses(Script script) {
+        super("script", ScriptClasses.class.getClassLoader());
+        this.script = script;
+    }
 
-void add(Recording.Line line) { offsets.putIfAbsent(line.className() + ":" + line.line(), line.offset()); }
+    void add(Recording.Line line) {
+        offsets.putIfAbsent(line.className() + ":" + line.line(), line.offset());
+    }
 
-@Override
-public String locate(String className, int line) {
-// A nested class has the lines of the class around it.
-for (int end = className.length(); end > 0; end = className.lastIndexOf('$', end - 1)) {
- Integer offset = offsets.get(className.substring(0, end) + ":" + line);
- if (offset != null) { return script.line(offset); }
-}
-return ""; }
+    @Override
+    public String locate(String className, int line) {
+        // A nested class has the lines of the class around it.
+        for (int end = className.length(); end > 0; end = className.lastIndexOf('$', end - 1)) {
+            Integer offset = offsets.get(className.substring(0, end) + ":" + line);
+            if (offset != null) {
+                return script.line(offset);
+            }
+        }
+        return "";
+    }
 
     /** Adds a class, which is defined on first use. */
     void add(String name, byte[] bytes) {

@@ -46,8 +46,8 @@ final class Session implements Evaluation, AutoCloseable {
         jshell.addToClasspath(ClassPath.ofThisLibrary());
         analysis = analysisOf(jshell);
         problems = new Problems(script, jshell);
-SnippetLines lines = new SnippetLines(jshell, analysis);
-execution.newLines = () -> lines.added(snippet -> problems.start(snippet, running));
+        SnippetLines lines = new SnippetLines(jshell, analysis);
+        execution.newLines = () -> lines.added(snippet -> problems.start(snippet, running));
     }
 
     @Override

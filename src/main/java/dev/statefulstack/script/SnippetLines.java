@@ -1,6 +1,13 @@
 package dev.statefulstack.script;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.SourceCodeAnalysis;
@@ -14,19 +21,23 @@ final class SnippetLines {
     /** By snippet. jshell compiles one into a new class when something that it uses is declared again. */
     private final Map<String, String> classes = new HashMap<>();
 
-    SnippetLines(JShell jshell, SourceCodeAnalysis analysis) { this.jshell = jshell; this.analysis = analysis; }
+    SnippetLines(JShell jshell, SourceCodeAnalysis analysis) {
+        this.jshell = jshell;
+        this.analysis = analysis;
+    }
 
     /** Returns the lines of the classes that are new since the last call. */
     List<Recording.Line> added(ToIntFunction<Snippet> start) {
         List<Recording.Line> lines = new ArrayList<>();
         jshell.snippets()
-            .filter(snippet -> snippet.kind() != Snippet.Kind.IMPORT && jshell.status(snippet).isDefined())
-            .forEach(snippet -> {
-                SnippetWrapper wrapper = analysis.wrapper(snippet);
-                if (!wrapper.fullClassName().equals(classes.put(snippet.id(), wrapper.fullClassName()))) {
-                    lines.addAll(of(wrapper, start.applyAsInt(snippet)));
-                }
-            });
+                .filter(snippet -> snippet.kind() != Snippet.Kind.IMPORT
+                        && jshell.status(snippet).isDefined())
+                .forEach(snippet -> {
+                    SnippetWrapper wrapper = analysis.wrapper(snippet);
+                    if (!wrapper.fullClassName().equals(classes.put(snippet.id(), wrapper.fullClassName()))) {
+                        lines.addAll(of(wrapper, start.applyAsInt(snippet)));
+                    }
+                });
         return lines;
     }
 
@@ -34,7 +45,9 @@ final class SnippetLines {
     private static List<Recording.Line> of(SnippetWrapper wrapper, int start) {
         String source = wrapper.source();
         String wrapped = wrapper.wrapped();
-        int[] breaks = IntStream.range(0, wrapped.length()).filter(i -> wrapped.charAt(i) == '\n').toArray();
+        int[] breaks = IntStream.range(0, wrapped.length())
+                .filter(i -> wrapped.charAt(i) == '\n')
+                .toArray();
         Map<Integer, Recording.Line> lines = new TreeMap<>();
         for (int at = source.indexOf('(', 1); at > 0; at = source.indexOf('(', at + 1)) {
             int position = wrapper.sourceToWrappedPosition(at);

@@ -64,15 +64,16 @@ final class CallSite {
     }
 
     /** Returns whether the call is in a Java source file, as opposed to a script. */
-boolean isInJavaFile() {
-return frame != null && !frame.getClassName().startsWith(JSHELL);
+    boolean isInJavaFile() {
+        return frame != null && !frame.getClassName().startsWith(JSHELL);
     }
 
     /** {@code PlatformStacks.java:42}; empty where it is not known. */
     @Override
     public String toString() {
         if (frame != null && frame.getDeclaringClass().getClassLoader() instanceof ScriptLines script) {
-return script.locate(frame.getClassName(), frame.getLineNumber()); }
-return frame == null || !isInJavaFile() ? "" : frame.getFileName() + ":" + frame.getLineNumber();
+            return script.locate(frame.getClassName(), frame.getLineNumber());
+        }
+        return frame == null || !isInJavaFile() ? "" : frame.getFileName() + ":" + frame.getLineNumber();
     }
 }

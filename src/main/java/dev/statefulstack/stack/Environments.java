@@ -4,9 +4,12 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Runs the checks that need all stacks of an environment, or all environments of a project. */
 @Internal
@@ -35,6 +38,24 @@ public final class Environments {
             return Objects.requireNonNullElse(ours.options().find(CommonOptions.CONTEXT), "");
         }
         return stack instanceof CustomObjects objects ? objects.context() : "";
+    }
+
+    /** Returns the names of these stacks' environments in which no stack has a kubectl context. */
+    public static Set<String> withoutContext(List<AnyStack> stacks) {
+        Map<String, Boolean> hasContext = new HashMap<>();
+        for (AnyStack stack : stacks) {
+            if (stack instanceof StackBase<?> ours) {
+                hasContext.merge(
+                        Objects.requireNonNullElse(ours.options().find(CommonOptions.ENVIRONMENT), ""),
+                        !context(stack).isEmpty(),
+                        Boolean::logicalOr);
+            }
+        }
+        if (hasContext.size() == 1) {
+            return Collections.emptySet();
+        }
+        hasContext.values().removeIf(has -> has);
+        return hasContext.keySet();
     }
 
     /** Returns the display name of an environment. */

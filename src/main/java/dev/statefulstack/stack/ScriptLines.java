@@ -1,5 +1,7 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.annotation.Internal;
+
 /** The class loader of a script. It knows where the script has the code that jshell has wrapped in classes. */
 @Internal
 public interface ScriptLines {

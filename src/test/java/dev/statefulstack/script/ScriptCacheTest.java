@@ -388,9 +388,9 @@ class ScriptCacheTest {
         }
     }
 
-@Test
-void findingsNameTheLinesOfTheirOptionsInBothRuns() throws IOException {
-write("""
+    @Test
+    void findingsNameTheLinesOfTheirOptionsInBothRuns() throws IOException {
+        write("""
     KafkaStack even(KafkaStack stack) {
         return stack.replicas(4);
     }
@@ -400,8 +400,8 @@ write("""
         .namespace("production");
     emit(Environment.only(etcd, even(StatefulStack.kafka("kafka").namespace("production"))));
     """);
-Outcome compiled = run(cache);
-assertThat(compiled.err()).contains(".replicas(4)  (" + file + ":2)", ".replicas(6)  (" + file + ":6)");
-assertThat(run(cache)).isEqualTo(compiled);
-}
+        Outcome compiled = run(cache);
+        assertThat(compiled.err()).contains(".replicas(4)  (" + file + ":2)", ".replicas(6)  (" + file + ":6)");
+        assertThat(run(cache)).isEqualTo(compiled);
+    }
 }

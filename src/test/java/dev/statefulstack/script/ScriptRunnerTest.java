@@ -165,7 +165,7 @@ class ScriptRunnerTest {
     static Stream<Arguments> remarks() {
         return Stream.of(
                 row(
-                        "a warning at the line of its emit statement",
+                        "a warning at the line of its option",
                         "\n\nemit(\n  StatefulStack.kafka(\"kafka\").namespace(\"production\").replicas(4));",
                         "warning  kafka-even-voters  kafka: .replicas(4)  (script.jsh:4)"),
                 row(
@@ -319,7 +319,8 @@ class ScriptRunnerTest {
                         "an edit that fails",
                         "emit(StatefulStack.kafka(\"kafka\").namespace(\"production\")\n"
                                 + "  .edit(StatefulSet.class, \"kafka\", set -> { throw new IllegalStateException(\"no\"); }));",
-                        "error  edit-failed", "(script.jsh:2)"),
+                        "error  edit-failed",
+                        "(script.jsh:2)"),
                 row(
                         "one stack twice, in two calls",
                         GOOD + "emit(StatefulStack.kafka(\"other\").namespace(\"production\"));\n" + GOOD,

@@ -5,7 +5,6 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.cli.project.Progress;
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.RightCluster;
 import dev.statefulstack.internal.text.files.FileNames;
@@ -19,11 +18,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The manifests of one environment and the cluster that they are for, for a command that changes that cluster. */
 final class ClusterInput {
+    private PrintedContext printed = new PrintedContext();
+
     @Parameters(
             arity = "0..1",
             paramLabel = "MANIFESTS",
@@ -48,6 +50,16 @@ final class ClusterInput {
     /** Set by {@link #manifests}. */
     private @Nullable Deployable deployable;
 
+    /** Lets a command's input report the context that it chooses. picocli gives mixins no parent command. */
+    static void reportTo(PrintedContext printed, CommandSpec command) {
+        for (CommandSpec mixin : command.mixins().values()) {
+            if (mixin.userObject() instanceof ClusterInput input) {
+                input.printed = printed;
+            }
+            reportTo(printed, mixin);
+        }
+    }
+
     /** Whether any argument names manifests, or an environment of them. */
     boolean isGiven() {
         return input != null || environment != null || sources.areGiven();
@@ -64,23 +76,22 @@ final class ClusterInput {
 
     /** Returns the cluster of {@code --context}, or else the current one. */
     Cluster clusterWithoutManifests(PrintStream err) {
-        return context == null || context.isEmpty() ? Cluster.current(err) : new Cluster(context, err);
+        return connect(context, err);
+    }
+
+    private Cluster connect(@Nullable String chosen, PrintStream err) {
+        Cluster cluster = chosen == null || chosen.isEmpty() ? Cluster.current(err) : new Cluster(chosen, err);
+        printed.set(cluster.context());
+        return cluster;
     }
 
     boolean hasContext() {
         return context != null;
     }
 
-    /** Adds the context to the commands in a message, unless it is the current one. */
-    String inContext(String message) {
-        String named = context != null ? context : deployable().context();
-        return KubectlText.inContext(named, message);
-    }
-
     /** Returns the cluster for the {@link #manifests}. */
     Cluster cluster(PrintStream err) {
-        String chosen = deployable().chooseContext(context, err);
-        return chosen != null ? new Cluster(chosen, err) : Cluster.current(err);
+        return connect(deployable().chooseContext(context, err), err);
     }
 
     /** The same for a command that changes it without a plan, which would notice another environment. */
@@ -103,6 +114,7 @@ final class ClusterInput {
                 throw new UncheckedIOException(e);
             }
         });
+        printed.set(deployable.printedContext(context));
         return deployable.manifests();
     }
 

@@ -61,10 +61,16 @@ public final class Commands {
     final Utf8Stream err;
     final Utf8Stream failure;
 
+    /** Standard output for YAML and JSON, which {@link #context} must not change. */
+    final Utf8Stream data;
+
+    final PrintedContext context = new PrintedContext();
+
     private Commands(Utf8Stream out, Utf8Stream err, Utf8Stream failure) {
-        this.out = out;
-        this.err = err;
-        this.failure = failure;
+        data = out;
+        this.out = out.editing(context);
+        this.err = err.editing(context);
+        this.failure = failure == err ? this.err : failure.editing(context);
     }
 
     /**
@@ -116,6 +122,7 @@ public final class Commands {
     private int execute(String... arguments) {
         CommandLine line = new CommandLine(this);
         addCommands(line, arguments.length == 0 ? "" : arguments[0]);
+        line.getSubcommands().values().forEach(command -> ClusterInput.reportTo(context, command.getCommandSpec()));
         return line.setCaseInsensitiveEnumValuesAllowed(true)
                 // A command for a pod has its own use for words such as @file.
                 .setExpandAtFiles(arguments.length == 0 || !arguments[0].equals("shell"))

@@ -1,7 +1,9 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.cli.project.GeneratedFiles;
+import dev.statefulstack.internal.cli.project.NamedContext;
 import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.RightCluster;
@@ -13,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manifests for a live cluster, with what their source knows about them.
  *
- * @param context the kubectl context that their environment names; empty for none
+ * @param context the kubectl context that their environment names
  */
-record Deployable(Snapshot manifests, String context) {
+record Deployable(Snapshot manifests, NamedContext context) {
     static final String CONTEXT_DEFAULT = "Default: the one that the environment names, or else the current one";
 
     /** A script or a project always has whole stacks. */
@@ -37,6 +39,16 @@ record Deployable(Snapshot manifests, String context) {
      */
     @Nullable
     String chooseContext(@Nullable String given, PrintStream err) {
-        return RightCluster.context(new Cluster(null, err).kube(), context, given, err);
+        return RightCluster.context(
+                new Cluster(null, err).kube(), given == null ? printedContext(null) : context.name(), given, err);
+    }
+
+    /** Returns the context for printed commands, without reading a kubeconfig; empty for none. */
+    String printedContext(@Nullable String given) {
+        try {
+            return given == null ? context.ofAll() : given;
+        } catch (Problem e) {
+            throw new UnusableInputException(String.valueOf(e.getMessage()));
+        }
     }
 }

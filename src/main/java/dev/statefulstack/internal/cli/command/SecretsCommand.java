@@ -109,7 +109,7 @@ final class SecretsCommand implements Callable<Integer> {
         Options options = procedure.options();
         Rotate rotation = new Rotate(input.manifests(commands.err), Systems.changes(), name);
         if (printSteps) {
-            commands.out.print(input.inContext(rotation.steps()));
+            commands.out.print(rotation.steps());
         } else {
             Cluster cluster = input.clusterToChange(commands.err);
             rotation.run(
@@ -139,7 +139,7 @@ final class SecretsCommand implements Callable<Integer> {
 
     /** With {@code --print}, standard output has nothing but YAML. */
     private Consumer<Object> report(Commands commands) {
-        return message -> (print ? commands.err : commands.out).println(input.inContext(message.toString()));
+        return message -> (print ? commands.err : commands.out).println(message);
     }
 
     private SecretPlan plan(List<Document> documents, Commands commands) {
@@ -171,7 +171,7 @@ final class SecretsCommand implements Callable<Integer> {
             return 1;
         }
         if (print) {
-            commands.out.print(plan.print(report::accept));
+            commands.data.print(plan.print(report::accept));
         } else {
             plan.create(report::accept);
         }
@@ -188,7 +188,7 @@ final class SecretsCommand implements Callable<Integer> {
     private int renew(SecretPlan plan, Commands commands) {
         Consumer<Object> report = report(commands);
         String yaml = print ? plan.printRenewed(report::accept) : "";
-        commands.out.print(yaml);
+        commands.data.print(yaml);
         if (print ? yaml.isEmpty() : !plan.renew(report::accept)) {
             report.accept(NOTHING_TO_RENEW);
         }

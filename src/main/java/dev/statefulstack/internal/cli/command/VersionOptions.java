@@ -2,8 +2,11 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.SnapshotParts;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.cli.project.FolderContexts;
 import dev.statefulstack.internal.cli.project.Layout;
+import dev.statefulstack.internal.cli.project.NamedContext;
 import dev.statefulstack.internal.cli.project.Progress;
 import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.cli.project.WrittenFiles;
@@ -22,6 +25,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,16 +43,21 @@ final class VersionOptions {
      *
      * @param heading the text to print before the plan
      * @param cluster the cluster that has the old version; null if it is in files
+     * @param context the kubectl context of the printed commands; empty for none
      */
     record Comparison(
-            String environment, String heading, @Nullable Cluster cluster, Snapshot old, Snapshot now) {
+            String environment, String heading, @Nullable Cluster cluster, String context, Snapshot old, Snapshot now) {
+        Comparison inContext(String name) {
+            return new Comparison(environment, heading, cluster, name, old, now);
+        }
+
         /** @param isWhole whether the user says that the new version holds whole stacks */
         Change change(KubernetesVersion from, KubernetesVersion to, boolean isWhole) {
             return cluster == null
-                    ? Systems.change(old, now, from, to)
+                    ? Systems.change(old, now, from, to).inContext(context)
                     : Systems.change(cluster.stored(now), isWhole ? now.withWholeStacks() : now, from, to)
                             .withDryRun(cluster.dryRun(now))
-                            .inContext(cluster.context());
+                            .inContext(context);
         }
     }
 
@@ -93,7 +103,7 @@ final class VersionOptions {
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "The kubectl context for --live. " + Deployable.CONTEXT_DEFAULT)
+            description = "The kubectl context for --live and for the printed commands. " + Deployable.CONTEXT_DEFAULT)
     private @Nullable String context;
 
     @Option(
@@ -125,6 +135,18 @@ final class VersionOptions {
 
     /** Returns one comparison per environment, because environments may have objects with the same names. */
     List<Comparison> comparisons(SourceOptions sources, PrintStream err) throws Problem, IOException {
+        List<Comparison> all = read(sources, err);
+        if (live || context == null) {
+            return all;
+        }
+        if (all.size() == 1) {
+            return List.of(all.get(0).inContext(context));
+        }
+        err.println("warning: --context is not used, because the plan has several environments; select one");
+        return all;
+    }
+
+    private List<Comparison> read(SourceOptions sources, PrintStream err) throws Problem, IOException {
         if (now != null && (live || against != null)) {
             throw unusable("NEW", now, "with --live or --against, pass only one directory");
         }
@@ -143,7 +165,7 @@ final class VersionOptions {
                     : Snapshot.read(place, kustomize.kustomize());
             List<Comparison> clusters = new ArrayList<>();
             for (Snapshot.InCluster each : Snapshot.byCluster(before, manifests)) {
-                clusters.add(new Comparison(each.name(), "", null, each.before(), each.after()));
+                clusters.add(new Comparison(each.name(), "", null, "", each.before(), each.after()));
             }
             if (live && clusters.size() > 1) {
                 throw new UnusableInputException(manifests.name()
@@ -159,7 +181,10 @@ final class VersionOptions {
                             "",
                             Deployable.of(old, clusters.get(0).now()),
                             err))
-                    : clusters;
+                    : byContext(
+                            clusters,
+                            new FolderContexts(place, before.documents(), Snapshot::texts),
+                            new FolderContexts(input(), manifests.documents(), Snapshot::texts));
         }
         sources.requireSource("there is no NEW, and ");
         Map<String, Project.Folder> all = sources.project(err, Progress.NONE).files(layout, environments);
@@ -168,8 +193,8 @@ final class VersionOptions {
             requireKnownEnvironments(all.keySet());
             all.keySet().retainAll(environments);
         }
-        Map<String, List<String>> written =
-                WrittenFiles.byEnvironment(place.isEmpty() ? "" : generatedFileList(place), known);
+        String index = place.isEmpty() ? "" : generatedFileList(place);
+        Map<String, List<String>> written = WrittenFiles.byEnvironment(index, known);
         if (!environments.isEmpty()) {
             written.keySet().retainAll(environments);
         }
@@ -177,7 +202,9 @@ final class VersionOptions {
         List<Comparison> comparisons = new ArrayList<>();
         for (Map.Entry<String, List<String>> environment : written.entrySet()) {
             String name = environment.getKey();
-            Project.Folder made = all.getOrDefault(name, new Project.Folder(Map.of(), Map.of(), ""));
+            Project.Folder made = all.getOrDefault(
+                    name,
+                    new Project.Folder(Map.of(), Map.of(), new NamedContext(FolderContexts.in(index, name), Set.of())));
             Deployable manifests =
                     Deployable.of(Path.of(folder, name).toString().replace('\\', '/'), made);
             String heading = written.size() > 1 ? heading(name, comparisons.isEmpty()) : "";
@@ -188,10 +215,38 @@ final class VersionOptions {
                                     name,
                                     heading,
                                     null,
+                                    manifests.printedContext(written.size() == 1 ? context : null),
                                     Snapshot.ofFiles(place, Snapshot.texts(place, environment.getValue())),
                                     manifests.manifests()));
         }
         return comparisons;
+    }
+
+    /** Gives each comparison its context, and splits one that has several: a step must not mix the commands of two clusters. */
+    private static List<Comparison> byContext(List<Comparison> clusters, FolderContexts before, FolderContexts after) {
+        after.replace(before);
+        List<Comparison> all = new ArrayList<>();
+        for (Comparison cluster : clusters) {
+            Set<String> contexts = new TreeSet<>();
+            cluster.old().documents().forEach(each -> contexts.add(before.of(each)));
+            cluster.now().documents().forEach(each -> contexts.add(after.of(each)));
+            // An overlay can take a generated environment to any cluster.
+            if (cluster.now().documents().stream().anyMatch(each -> each.kustomized() != null)) {
+                all.add(cluster);
+            } else if (contexts.size() < 2) {
+                all.add(cluster.inContext(String.join("", contexts)));
+            } else {
+                contexts.forEach(name -> all.add(new Comparison(
+                        (cluster.environment() + (name.isEmpty() ? " without a context" : " in the context " + name))
+                                .strip(),
+                        "",
+                        null,
+                        name,
+                        SnapshotParts.of(cluster.old(), each -> before.of(each).equals(name)),
+                        SnapshotParts.of(cluster.now(), each -> after.of(each).equals(name)))));
+            }
+        }
+        return all;
     }
 
     /** The argument that names the new version, if one does. */
@@ -211,14 +266,14 @@ final class VersionOptions {
         }
         Deployable manifests = ScriptOptions.isScript(input())
                 ? script(input(), sources, err)
-                : new Deployable(Snapshot.read(input(), kustomize.kustomize()), "");
+                : Deployable.of(input(), Snapshot.read(input(), kustomize.kustomize()));
         if (live) {
             return live("", "", manifests, err);
         }
         Snapshot before = ScriptOptions.isScript(old)
                 ? script(old, sources, err).manifests()
                 : Snapshot.read(old, kustomize.kustomize());
-        return new Comparison("", "", null, before, manifests.manifests());
+        return new Comparison("", "", null, manifests.printedContext(context), before, manifests.manifests());
     }
 
     private Deployable script(String script, SourceOptions sources, PrintStream err) throws Problem, IOException {
@@ -254,7 +309,7 @@ final class VersionOptions {
         if (!isNamed || comparison.now().documents().stream().noneMatch(Document::isGenerated)) {
             return "";
         }
-        String named = comparison.cluster() == null ? "" : comparison.cluster().context();
+        String named = comparison.context();
         return "statefulstack secrets --create " + (named.isEmpty() ? "" : "--context " + KubectlText.word(named) + " ")
                 + KubectlText.word(input());
     }
@@ -262,7 +317,8 @@ final class VersionOptions {
     /** The old version is read when the comparison runs. */
     private Comparison live(String environment, String heading, Deployable now, PrintStream err) {
         Cluster cluster = new Cluster(now.chooseContext(context, err), err);
-        return new Comparison(environment, heading, cluster, Snapshot.ofCluster(List.of()), now.manifests());
+        return new Comparison(
+                environment, heading, cluster, cluster.context(), Snapshot.ofCluster(List.of()), now.manifests());
     }
 
     /** Returns the list of generated files; other files are not the project's. Empty if nothing was generated yet. */

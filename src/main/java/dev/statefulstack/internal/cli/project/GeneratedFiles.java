@@ -27,6 +27,7 @@ public final class GeneratedFiles {
 
     private final Set<String> whole = new HashSet<>();
     private final Set<String> contexts = new TreeSet<>();
+    private final Set<String> withoutContext = new TreeSet<>();
 
     /** The text of each folder's index; empty if it has none. */
     private final Map<Path, String> indexes = new HashMap<>();
@@ -44,8 +45,8 @@ public final class GeneratedFiles {
                 files.put(file, listed);
                 read.add(path);
                 // An overlay that includes generated files may be for another cluster.
-                if (path.startsWith(named)) {
-                    contexts.add(context(listed));
+                if (path.startsWith(named) || absolute(file).startsWith(absolute(input))) {
+                    addContext(listed);
                 }
             }
         }
@@ -58,14 +59,17 @@ public final class GeneratedFiles {
                 whole.add(file);
             }
         }
-        contexts.remove("");
     }
 
-    /** Null for standard input and for a path in a git revision. */
-    private static @Nullable Path existing(String name) {
+    private static Path absolute(String name) {
+        return FileNames.path(name).toAbsolutePath().normalize();
+    }
+
+    /** Resolves links, because the index lies above their target. Null for standard input, a pipe, and a path in a git revision. */
+    static @Nullable Path existing(String name) throws IOException {
         try {
-            Path path = FileNames.path(name).toAbsolutePath().normalize();
-            return Files.exists(path) ? path : null;
+            Path path = FileNames.path(name);
+            return Files.isRegularFile(path) || Files.isDirectory(path) ? path.toRealPath() : null;
         } catch (InvalidPathException e) {
             return null;
         }
@@ -107,10 +111,15 @@ public final class GeneratedFiles {
                 .allMatch(name -> read.contains(file.folder().resolve(FileNames.path(name))));
     }
 
-    private static String context(Listed file) {
-        return file.contexts()
-                .getOrDefault(
-                        WrittenFiles.environment(file.name(), file.contexts().keySet()), "");
+    private void addContext(Listed file) {
+        String environment =
+                WrittenFiles.environment(file.name(), file.contexts().keySet());
+        String context = file.contexts().getOrDefault(environment, "");
+        if (context.isEmpty()) {
+            withoutContext.add(environment);
+        } else {
+            contexts.add(context);
+        }
     }
 
     /** Whether the manifests have all objects of the stack whose StatefulSet or Deployment is in this file. */
@@ -119,15 +128,17 @@ public final class GeneratedFiles {
     }
 
     /**
-     * Returns the kubectl context that the files' environment names; empty for none.
+     * Returns the kubectl context that the files' environment names.
      *
      * @throws Problem if they name several
      */
-    public String context() throws Problem {
+    public NamedContext context() throws Problem {
         if (contexts.size() > 1) {
             throw Problem.unreadable("the manifests are for several kubectl contexts: " + String.join(", ", contexts)
                     + "\n  fix: name the directory of one environment");
         }
-        return contexts.isEmpty() ? "" : contexts.iterator().next();
+        return contexts.isEmpty()
+                ? NamedContext.NONE
+                : new NamedContext(contexts.iterator().next(), withoutContext);
     }
 }

@@ -34,11 +34,11 @@ final class PlannedEnvironment {
     }
 
     /**
-     * The kubectl context that it names; empty for none.
+     * The kubectl context that it names. A script outside an environment's directory can emit several environments.
      *
      * @throws Problem if its providers or scripts name different ones
      */
-    String context() throws Problem {
+    NamedContext context() throws Problem {
         Map<String, String> sources = new LinkedHashMap<>();
         stacks.forEach(stack -> sources.putIfAbsent(Environments.context(stack.stack()), stack.source()));
         sources.remove("");
@@ -49,7 +49,12 @@ final class PlannedEnvironment {
                     + "\n  why: an environment is applied to one cluster"
                     + "\n  fix: use one context, or put the stacks in separate environments");
         }
-        return sources.isEmpty() ? "" : sources.keySet().iterator().next();
+        return sources.isEmpty()
+                ? NamedContext.NONE
+                : new NamedContext(
+                        sources.keySet().iterator().next(),
+                        Environments.withoutContext(
+                                stacks.stream().map(Planned::stack).toList()));
     }
 
     /** The classes and scripts that define the stacks. */

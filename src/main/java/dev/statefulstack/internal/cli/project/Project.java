@@ -54,9 +54,9 @@ public final class Project {
      *
      * @param texts the files' content, by path
      * @param origins the source lines that define the files, by path
-     * @param context the kubectl context that the environment names; empty for none
+     * @param context the kubectl context that the environment names
      */
-    public record Folder(Map<String, String> texts, Map<String, Object> origins, String context) {}
+    public record Folder(Map<String, String> texts, Map<String, Object> origins, NamedContext context) {}
 
     public static final String NO_STACKS = "no stacks were found";
 
@@ -315,7 +315,7 @@ public final class Project {
             String name = environment.getKey();
             String prefix = name.isEmpty() ? "" : name + "/";
             errors.add(name, planned.errors());
-            output.addEnvironment(name, planned.context());
+            output.addEnvironment(name, planned.context().ofAll());
             Map<Planned, String> names = Layout.names(planned.stacks());
             allNames.add(names);
             Parts parts = new Parts(planned.byNamespace(), names, target.layout(), prefix, folder);

@@ -7,29 +7,35 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Names;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** kubectl commands that are safe to paste into a shell, whatever the manifests contain. */
 @Internal
 public final class KubectlText {
-    /** The start of a command, as opposed to a sentence about kubectl. */
+    /** The start of a command, as opposed to a sentence about kubectl or a quoted value. */
     private static final Pattern COMMAND =
-            Pattern.compile("\\bkubectl(?= (-n|create|describe|edit|get|patch|rollout) )");
+            Pattern.compile("(?<![\\w'\"/-])(kubectl(?= (-n |--namespace|(apply|replace) -[fk] |exec .* -- "
+                    + "|rollout (restart|status) |(annotate|cordon|create|delete|describe|edit|get|label|logs|patch|scale|taint|uncordon|wait) (?!failed)[\\w'-]))"
+                    + "|flux(?= (suspend|resume|reconcile) ))");
 
-    private static final Pattern OWN_COMMAND =
-            Pattern.compile("\\bstatefulstack (status|shell|doctor|replace)( \\S+)? -n \\S+");
+    /** A command of ours that works without manifests, up to its namespace. Manifests bring their environment's context with them. */
+    private static final Pattern OWN_COMMAND = Pattern.compile(
+            "(?>\\bstatefulstack [a-z-]+( (?!--context|-- |kubectl|statefulstack)\\S*[^\\s.,:;]){0,12}? -n ([\\w-]+|'[^']*')"
+                    + "|(?<=run |with )statefulstack (doctor|status)\\b)(?!( (?!kubectl|statefulstack)\\S+){0,12}? --context)");
 
     private KubectlText() {}
 
-    /** Adds a context to the commands in a report, so that a pasted one reaches the cluster that the report is about. */
+    /** Adds a context to those commands in a report that have none, so that a pasted one reaches the cluster that the report is about. */
     public static String inContext(String context, String report) {
-        String program = new ShellLine(context, UnaryOperator.identity()).program();
-        String option = context.isEmpty() ? "" : " --context " + word(context);
+        if (context.isEmpty()) {
+            return report;
+        }
+        String withOption = "$0" + Matcher.quoteReplacement(" --context " + word(context));
         return OWN_COMMAND
-                .matcher(COMMAND.matcher(report).replaceAll(Matcher.quoteReplacement(program)))
-                .replaceAll("$0" + Matcher.quoteReplacement(option));
+                .matcher(COMMAND.matcher(report).replaceAll(withOption))
+                .replaceAll(withOption)
+                .replace("kubectl config set-context --current", "kubectl config set-context " + word(context));
     }
 
     /** Returns a command of statefulstack that needs no manifests. The namespace may be empty. */

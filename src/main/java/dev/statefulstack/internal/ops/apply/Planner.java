@@ -195,7 +195,7 @@ final class Planner {
 
     private Map<Document, String> dryRun(Predicate<Document> which) {
         return cluster.dryRun(target.manifests(), which);
-}
+    }
 
     private Change change(Snapshot live, Map<Document, String> answers) {
         return Change.between(live, target.manifests(), systems, version, version)

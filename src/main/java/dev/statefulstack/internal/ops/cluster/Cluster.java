@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import java.util.function.Predicate;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StuckPods;
@@ -9,7 +8,6 @@ import dev.statefulstack.change.UnusedConfigMaps;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -21,13 +19,12 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -252,19 +249,19 @@ public final class Cluster {
      * @return the error for each object that could be validated; empty for those that the API server accepts
      */
     public Map<Document, String> dryRun(Snapshot version) {
-        return dryRun(version, document -> true); }
+        return dryRun(version, document -> true);
+    }
 
-/** The same for some of the version's objects. They may depend on the others. */
-public Map<Document, String> dryRun(Snapshot version, Predicate<Document> which) {
- return new DryRun(this, version.documents(), err).answers(which);
-}
+    /** The same for some of the version's objects. They may depend on the others. */
+    public Map<Document, String> dryRun(Snapshot version, Predicate<Document> which) {
+        return new DryRun(this, version.documents(), err).answers(which);
+    }
 
-/** Whether the namespace is known not to exist. A user who may not read namespaces cannot create one either. */
+    /** Whether the namespace is known not to exist. A user who may not read namespaces cannot create one either. */
     public boolean lacksNamespace(String namespace) {
         return !namespace.isEmpty()
                 && kube().readAs("name", "", "namespace/" + namespace)
                         .orThrowUnlessForbidden("the namespace " + namespace)
                         .isAbsent();
     }
-
 }

@@ -1,23 +1,23 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Pattern;
-import dev.statefulstack.check.Printable;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.UnusableInputException;
-import java.io.PrintStream;
-import java.util.function.Predicate;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.change.AppliedManifest;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import dev.statefulstack.internal.model.manifest.Document;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** A server-side dry run. It stores nothing, so it cannot validate an object whose {@link Prerequisites} the same apply changes. */
 final class DryRun {
-/** The prefix that kubectl adds to the API server's message. */
+    /** The prefix that kubectl adds to the API server's message. */
     private static final Pattern PREAMBLE = Pattern.compile(
             "(?s)^.*\"STDIN\": |^(error: )?resource mapping not found .*?: (?=no matches)|^Error from server [^:]*: ");
 
@@ -27,15 +27,22 @@ final class DryRun {
     private static final String WARNING = "Warning: ";
 
     private final Cluster cluster;
-private final List<Document> manifests;
-private final PrintStream err;
+    private final List<Document> manifests;
+    private final PrintStream err;
 
-DryRun(Cluster cluster, List<Document> manifests, PrintStream err) { this.cluster = cluster; this.manifests = manifests; this.err = err; }
+    DryRun(Cluster cluster, List<Document> manifests, PrintStream err) {
+        this.cluster = cluster;
+        this.manifests = manifests;
+        this.err = err;
+    }
 
-/** Returns the error for each object that could be validated; empty for those that the API server accepts. */
-Map<Document, String> answers(Predicate<Document> which) {
-List<Document> asked = manifests.stream().filter(which).filter(document -> !document.kind().equals("Secret")).toList();
-Map<Document, String> answers = new LinkedHashMap<>();
+    /** Returns the error for each object that could be validated; empty for those that the API server accepts. */
+    Map<Document, String> answers(Predicate<Document> which) {
+        List<Document> asked = manifests.stream()
+                .filter(which)
+                .filter(document -> !document.kind().equals("Secret"))
+                .toList();
+        Map<Document, String> answers = new LinkedHashMap<>();
         if (asked.isEmpty()) {
             return answers;
         }
@@ -68,19 +75,21 @@ Map<Document, String> answers = new LinkedHashMap<>();
         return answers;
     }
 
-    
-/** Whether applying the manifests can remove the error's cause. A prerequisite that the cluster already has changes nothing. */
-private boolean awaitsPrerequisite(Document rejected, String error) {
-    for (Document prerequisite : Prerequisites.behind(error, rejected, manifests)) {
-        // A missing object is normal in a first apply, and needs no note.
-        if (error.contains("\" not found")) { return true; }
-        if (!AppliedManifest.isIn(cluster.live(List.of(prerequisite)), prerequisite)) {
-            err.println(Printable.line("note: the server-side dry run skipped " + rejected + ", which depends on the new " + prerequisite));
-            return true;
+    /** Whether applying the manifests can remove the error's cause. A prerequisite that the cluster already has changes nothing. */
+    private boolean awaitsPrerequisite(Document rejected, String error) {
+        for (Document prerequisite : Prerequisites.behind(error, rejected, manifests)) {
+            // A missing object is normal in a first apply, and needs no note.
+            if (error.contains("\" not found")) {
+                return true;
+            }
+            if (!AppliedManifest.isIn(cluster.live(List.of(prerequisite)), prerequisite)) {
+                err.println(Printable.line("note: the server-side dry run skipped " + rejected
+                        + ", which depends on the new " + prerequisite));
+                return true;
+            }
         }
+        return false;
     }
-    return false;
-}
 
     private String refusal(Document document) {
         Kube.Result result = tryApply(List.of(document));
@@ -90,7 +99,8 @@ private boolean awaitsPrerequisite(Document rejected, String error) {
     /** A failure without a message is neither an acceptance nor a rejection. */
     private Kube.Result tryApply(List<Document> documents) {
         String yaml = YamlWriter.write(documents.stream().map(Document::root).toList());
-        Kube.Result result = cluster.kube().run(Cluster.TIMEOUT, yaml, List.of("apply", "--dry-run=server", "-o", "name", "-f", "-"));
+        Kube.Result result = cluster.kube()
+                .run(Cluster.TIMEOUT, yaml, List.of("apply", "--dry-run=server", "-o", "name", "-f", "-"));
         if (!result.isSuccess()
                 && (result.exitCode() != 1 || result.err().lines().allMatch(line -> line.startsWith(WARNING)))) {
             throw new UnusableInputException("kubectl cannot run the server-side dry run: " + result.problem());

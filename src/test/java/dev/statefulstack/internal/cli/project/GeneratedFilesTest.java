@@ -55,7 +55,7 @@ public class GeneratedFilesTest {
         GeneratedFiles files = new GeneratedFiles(input, documents);
         boolean isWhole = documents.stream()
                 .anyMatch(each -> files.isWhole(each.root().position().file()));
-        return (isWhole + " " + files.context()).strip();
+        return (isWhole + " " + files.context().ofAll()).strip();
     }
 
     @ParameterizedTest
