@@ -317,7 +317,7 @@ public final class Snapshot {
     public static Snapshot ofCluster(List<String> printed) {
         Map<String, Document> documents = new LinkedHashMap<>();
         for (String yaml : printed) {
-            ofText("kubectl", yaml).documents.forEach(each -> documents.putIfAbsent(each.key(), each));
+            KubectlOutput.documents(yaml).forEach(each -> documents.putIfAbsent(each.key(), each));
         }
         return new Snapshot("the cluster", VersionFiles.of("", List.copyOf(documents.values())), false, true);
     }

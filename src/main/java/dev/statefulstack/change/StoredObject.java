@@ -4,6 +4,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
+import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
@@ -25,13 +26,18 @@ record StoredObject(Document document, MapNode applied) {
     /** Source: Kubernetes documentation, declarative management of objects, how apply calculates differences. */
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
+    private static final ParseCache APPLIED = new ParseCache(json -> {
+        ParsedFile parsed = YamlReader.read(LAST_APPLIED, json.getBytes(StandardCharsets.UTF_8));
+        return parsed.problems().isEmpty()
+                ? parsed.documents().stream().map(YamlDocument::root).toList()
+                : List.of();
+    });
+
     static StoredObject of(Document document) {
         MapNode root = document.root();
-        ParsedFile last = YamlReader.read(
-                LAST_APPLIED,
-                Nodes.text(root, "metadata", "annotations", LAST_APPLIED).getBytes(StandardCharsets.UTF_8));
-        if (last.problems().isEmpty() && !last.documents().isEmpty()) {
-            return new StoredObject(document, last.documents().get(0).root());
+        List<MapNode> last = APPLIED.parse(Nodes.text(root, "metadata", "annotations", LAST_APPLIED));
+        if (!last.isEmpty()) {
+            return new StoredObject(document, last.get(0));
         }
         MapNode applied = root;
         for (MapNode manager : Nodes.maps(root, "metadata", "managedFields")) {

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.KubectlOutput;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StuckPods;
 import dev.statefulstack.change.UnusableInputException;
@@ -200,9 +201,7 @@ public final class Cluster {
      * @throws UnusableInputException if not all of them can be read
      */
     public List<Document> live(List<Document> manifests) {
-        return manifests.isEmpty()
-                ? List.of()
-                : Snapshot.ofText("kubectl", named(manifests)).documents();
+        return manifests.isEmpty() ? List.of() : KubectlOutput.documents(named(manifests));
     }
 
     private String named(List<Document> manifests) {

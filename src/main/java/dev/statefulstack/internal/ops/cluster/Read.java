@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.KubectlOutput;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.manifest.Document;
 import java.util.List;
@@ -44,6 +44,6 @@ public record Read(Kube.Result result) {
     }
 
     public List<Document> documents() {
-        return Snapshot.ofText("kubectl", text()).documents();
+        return KubectlOutput.documents(text());
     }
 }
