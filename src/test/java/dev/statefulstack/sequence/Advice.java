@@ -7,40 +7,49 @@ import java.util.regex.Pattern;
 /** What a user does after reading a message: restores a version of the script, and runs a command. */
 record Advice(Script.Version version, Command command) {
     private static final Pattern COMMAND = Pattern.compile(
-            "statefulstack (apply|(?:replace|restart|rebalance|switchover) [\\w-]+|secrets [^.]*?--rotate[ =][\\w:-]+)((?: (?:-n|--context|--without|--factor|--accept-risk)[ =][\\w,=-]+| --[a-z-]+)*)");
+            "statefulstack (apply|(?:replace|restart|rebalance|switchover) [\\w-]+|secrets [^.]*?--rotate[ =][\\w:/-]+)((?: (?:-n|--context|--without|--factor|--accept-risk)[ =][\\w,=-]+| --[a-z-]+)*)");
 
     /** A flag that overrides a check is offered under a condition, which this user does not take for granted. */
     private static final Pattern FLAGS = Pattern.compile(
             "(?:To run it,|When it is done,|that data is gone:) add (--(?:done|accept-risk) [\\w-]+|--[a-z-]+)");
 
-    private static final Pattern BEGUN = Pattern.compile("its own manifests");
-    private static final Pattern FORMER =
-            Pattern.compile("with the old image first|[Aa]pply the (old|former) manifests");
+    private static final Pattern BEGUN =
+            Pattern.compile("its own manifests|the same manifests|the manifests that began it");
+    private static final Pattern FORMER = Pattern.compile(
+            "the manifests that the cluster runs|with the old image first|[Aa]pply the (old|former) manifests");
 
     /**
      * Returns the advice in a message, if it says what to type.
      *
      * @param same the command that has printed it
+     * @param isRepair whether that command replaces a volume which the user knows to be broken
      */
-    static Optional<Advice> in(String message, Command same) {
-        String text = message.replaceAll("\\s+", " ");
+    static Optional<Advice> in(String message, Command same, boolean isRepair) {
+        // The user deals with one stack at a time.
+        String text =
+                message.replaceFirst("(?s)(\n *fix: .*?)\n *fix: .*", "$1").replaceAll("\\s+", " ");
         Command apply = same.verb().equals("apply") ? same : Command.parse("apply");
         Matcher flags = FLAGS.matcher(text);
         Matcher command = COMMAND.matcher(text.substring(Math.max(0, text.indexOf("fix: "))));
         if (flags.find()) {
             return of(Script.Version.CURRENT, same.with(flags.group(1)));
+        } else if (isRepair && !same.has("--repair") && text.contains("add --repair")) {
+            return of(Script.Version.CURRENT, same.with("--repair"));
         } else if (BEGUN.matcher(text).find()) {
-            return of(Script.Version.BEGUN, apply);
+            return of(Script.Version.BEGUN, command.find() ? typed(command) : apply);
         } else if (command.find()) {
-            return of(
-                    Script.Version.CURRENT,
-                    Command.parse((command.group(1) + command.group(2))
-                            .replaceAll(" (-n|--context)[ =]\\S+", "")
-                            .replaceAll("(--[a-z-]+)=", "$1 ")));
+            return of(FORMER.matcher(text).find() ? Script.Version.FORMER : Script.Version.CURRENT, typed(command));
         } else if (FORMER.matcher(text).find()) {
             return of(Script.Version.FORMER, apply);
         }
         return text.contains("un the same command") ? of(Script.Version.CURRENT, same) : Optional.empty();
+    }
+
+    private static Command typed(Matcher command) {
+        return Command.parse((command.group(1) + command.group(2))
+                .replaceAll(" (-n|--context)[ =]\\S+", "")
+                .replaceAll("(--[a-z-]+)=", "$1 ")
+                .replace("shop/", ""));
     }
 
     private static Optional<Advice> of(Script.Version version, Command command) {

@@ -97,8 +97,10 @@ public final class Generator {
 
     private void apply(String only, int percentInterrupted) {
         Command command = Command.parse("apply " + only);
-        if (script.stream().anyMatch(stack -> stack.values().containsKey("bucket"))) {
-            command = command.with("--accept-risk backup-location-changed");
+        if (events.stream()
+                .anyMatch(event ->
+                        event instanceof Event.Edit edit && edit.setting().matches("bucket|factor"))) {
+            command = command.with("--accept-risk backup-location-changed,kafka-replication-factor-changed");
         }
         if (chance(10)) {
             // Without the flags, a procedure pauses by itself.

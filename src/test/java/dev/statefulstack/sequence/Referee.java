@@ -19,8 +19,8 @@ final class Referee {
 
     private final Installation installation;
 
-    /** The stacks on which a command has stopped halfway. */
-    private final Set<String> disturbed = new HashSet<>();
+    /** The commands that have stopped halfway and not succeeded since, by stack. */
+    private final Map<String, Set<String>> stopped = new HashMap<>();
 
     /** The UID of the PVC that {@code replace} must not keep, by pod. */
     private final Map<String, String> condemned = new HashMap<>();
@@ -55,11 +55,11 @@ final class Referee {
         List<StackState> stacks =
                 script.stream().map(stack -> state(stack.name())).toList();
         boolean wasCalm = stacks.stream()
-                .allMatch(stack ->
-                        !disturbed.contains(stack.name()) && stack.problems().isEmpty());
+                .allMatch(
+                        stack -> stoppedOn(stack).isEmpty() && stack.problems().isEmpty());
         Map<StackState, List<String>> before =
                 stacks.stream().collect(Collectors.toMap(stack -> stack, StackState::fingerprint));
-        if (command.verb().equals("replace") && wasCalm) {
+        if (command.verb().equals("replace") && wasCalm && !command.has("--finish")) {
             condemned.put(command.target(), stacks.get(0).volume(command.target()));
         }
         Result result = execute(command, script, interruption);
@@ -82,7 +82,7 @@ final class Referee {
         stacks.stream()
                 .filter(stack -> !result.writes().isEmpty()
                         && (stacks.size() == 1 || !stack.fingerprint().equals(before.get(stack))))
-                .forEach(stack -> disturbed.add(stack.name()));
+                .forEach(stack -> stoppedOn(stack).add(command.verb()));
         return result;
     }
 
@@ -112,9 +112,14 @@ final class Referee {
 
     private void checkSuccess(Command command, Declaration declared) {
         StackState stack = state(declared.name());
+        stoppedOn(stack).remove(command.verb());
+        if (stoppedOn(stack).isEmpty()) {
+            expectNone(Invariant.NOTHING_LEFT, command.verb() + " has succeeded", stack.leftovers());
+        }
         if (command.verb().equals("apply")) {
             expectNone(Invariant.SUCCESS_IS_TRUE, "apply has succeeded", stack.differences(declared));
         } else if (command.verb().equals("replace")
+                && !command.has("--finish")
                 && stack.volume(command.target()).equals(condemned.remove(command.target()))) {
             report(Invariant.SUCCESS_IS_TRUE, "replace has succeeded, but " + command.target() + " has the same PVC");
         }
@@ -132,6 +137,10 @@ final class Referee {
                     command.verb() + " has failed without a fault: "
                             + result.message().lines().findFirst().orElse(""));
         }
+    }
+
+    private Set<String> stoppedOn(StackState stack) {
+        return stopped.computeIfAbsent(stack.name(), name -> new HashSet<>());
     }
 
     StackState state(String stack) {

@@ -42,7 +42,7 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
                     "kafka",
                     List.of("rebalance kafka"),
                     Subject::kafka,
-                    setting("version", 10, "4.3.2", "4.4.0"),
+                    setting("version", 10, "4.3.2", "4.4.0", "4.2.0"),
                     setting("brokers", 30, "2", "1", "0"),
                     setting("factor", 20, "3", "1")),
             of(

@@ -3,6 +3,7 @@ package dev.statefulstack.sequence;
 import dev.statefulstack.sequence.Event.Incident;
 import dev.statefulstack.sequence.Installation.Result;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,7 +117,13 @@ public final class Trial {
             }
         }
         lastMessage = result.message().lines().findFirst().orElse("");
-        advice = Advice.in(lastMessage.contains("see above") ? result.output() : result.message(), command);
+        int instead = result.output().lastIndexOf("What to do instead");
+        advice = Advice.in(
+                (instead < 0 ? "" : result.output().substring(instead)) + result.message(),
+                command,
+                replacement()
+                        .filter(needed -> needed.command().target().equals(command.target()))
+                        .isPresent());
         return result;
     }
 
@@ -126,25 +133,28 @@ public final class Trial {
     }
 
     private void recover() {
-        // The advice of the last command is older than the loss of a disk.
-        advice = replacement().or(() -> advice);
-        for (int commands = 0; ; commands++) {
-            referee.suffer(TIME_PASSES);
+        referee.suffer(TIME_PASSES);
+        replacement().ifPresent(this::follow);
+        Map<String, Integer> commands = new HashMap<>();
+        while (true) {
             Result status = referee.status(script.stacks(""));
             if (status.isSuccess()
-                    && (commands > 0 || replacement().isEmpty())
                     && script.stacks("").stream()
                             .allMatch(stack -> state(stack).problems().isEmpty())) {
                 return;
             }
-            if (commands == MOST_COMMANDS) {
-                referee.report(Invariant.NO_DEAD_END, "three commands have not helped: " + lastMessage);
-                return;
-            }
-            follow(advice.or(this::replacement)
-                    .or(() -> adviceOf(status))
+            Advice next = advice.or(() -> adviceOf(status))
+                    .or(this::replacement)
                     .orElse(new Advice(
-                            Script.Version.CURRENT, Command.parse("apply").approved())));
+                            Script.Version.CURRENT, Command.parse("apply").approved()));
+            for (Declaration stack : script.stacks(next.command().stack())) {
+                if (commands.merge(stack.name(), 1, Integer::sum) > MOST_COMMANDS) {
+                    referee.report(Invariant.NO_DEAD_END, "three commands have not helped: " + lastMessage);
+                    return;
+                }
+            }
+            follow(next);
+            referee.suffer(TIME_PASSES);
         }
     }
 
@@ -161,7 +171,7 @@ public final class Trial {
     }
 
     private static Optional<Advice> adviceOf(Result status) {
-        return Advice.in(status.output() + status.message(), Command.parse("apply"));
+        return Advice.in(status.output() + status.message(), Command.parse("apply"), false);
     }
 
     private StackState state(Declaration stack) {

@@ -12,7 +12,7 @@ final class InterruptedKubectl implements Kube {
     private static final Pattern QUESTION = Pattern.compile(
             "^(health |role$|cat |df )|statefulstack-exit-code|member list|du -sk|netstats$|_cat/|--describe|api-versions|endpoint status");
     private static final Pattern RANDOM = Pattern.compile("(?<=-backup|-test)-[0-9a-z]{8}\\b|-[0-9a-f]{8,}\\b");
-    private static final int LONGEST = 70;
+    private static final int LONGEST = 90;
 
     final List<String> writes = new ArrayList<>();
 
@@ -71,7 +71,9 @@ final class InterruptedKubectl implements Kube {
                     .findFirst()
                     .orElse(keys.get(0));
         }
-        String program = call.command.substring(Math.max(0, call.command.length() - LONGEST));
+        // A script's arguments follow it.
+        int tool = call.command.lastIndexOf(" bash kafka-");
+        String program = call.command.substring(tool >= 0 ? tool : Math.max(0, call.command.length() - LONGEST));
         String line = String.join(" ", call.verb, objects, call.option("--replicas"), program);
         return objects.startsWith("lease")
                 ? ""

@@ -41,7 +41,7 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Ap
                 command.has("--end-rollback"),
                 command.values("--done"),
                 command.values("--accept-risk"),
-                false,
+                command.has("--repair"),
                 false,
                 false,
                 Console.DEFAULT_THROTTLE);

@@ -36,11 +36,14 @@ final class SimulatedInstallation implements Installation {
     SimulatedInstallation(List<Declaration> stacks) {
         SimulatedCluster merged = new SimulatedCluster();
         for (Declaration stack : stacks) {
-            INSTALLED
-                    .computeIfAbsent(stack, SimulatedInstallation::install)
-                    .copy()
-                    .objects
-                    .values()
+            INSTALLED.computeIfAbsent(stack, SimulatedInstallation::install).copy().objects.values().stream()
+                    // Only a stack with backups has added a passphrase to the store's Secret.
+                    .filter(object -> object.path("data").size()
+                            >= merged.store
+                                    .objects
+                                    .getOrDefault(Store.key(object), object)
+                                    .path("data")
+                                    .size())
                     .forEach(merged.store::create);
         }
         merged.store.all("pod").forEach(merged.servers::started);

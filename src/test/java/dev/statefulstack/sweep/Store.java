@@ -4,12 +4,10 @@ import dev.statefulstack.plan.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The objects of a simulated cluster, all in one namespace, and the writes of an API server. */
 final class Store {
@@ -17,11 +15,10 @@ final class Store {
     static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     static final JsonMapper JSON = new JsonMapper();
 
-    private static final YAMLMapper YAML = new YAMLMapper();
     private static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
     /** By kind in lower case, and name: {@code statefulset/db}. */
-    final Map<String, ObjectNode> objects = new TreeMap<>();
+    final TreeMap<String, ObjectNode> objects = new TreeMap<>();
 
     /** Above the versions of recorded objects. */
     private long version = 1_000_000;
@@ -34,7 +31,7 @@ final class Store {
     }
 
     static List<ObjectNode> parse(String yaml) {
-        return YAML.readerFor(ObjectNode.class).<ObjectNode>readValues(yaml).readAll();
+        return Wire.parse(yaml);
     }
 
     static String text(JsonNode node, String pointer) {
@@ -42,7 +39,7 @@ final class Store {
     }
 
     static String name(JsonNode object) {
-        return text(object, "/metadata/name");
+        return object.path("metadata").path("name").asString("");
     }
 
     static String key(JsonNode object) {
@@ -55,10 +52,8 @@ final class Store {
     }
 
     List<ObjectNode> all(String kind) {
-        return objects.entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith(kind + "/"))
-                .map(Map.Entry::getValue)
-                .toList();
+        return List.copyOf(
+                objects.subMap(kind + "/", kind + "/" + Character.MAX_VALUE).values());
     }
 
     ObjectNode create(ObjectNode object) {
@@ -113,7 +108,7 @@ final class Store {
             case "Job" -> List.of("template");
             default -> List.of();
         };
-        JsonNode applied = old == null
+        JsonNode applied = (old == null || fields.isEmpty())
                 ? now
                 : JSON.readTree(
                         old.at("/metadata/annotations").path(LAST_APPLIED).asString("{}"));
