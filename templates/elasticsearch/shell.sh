@@ -1,4 +1,4 @@
-# es PATH [CURL OPTIONS] calls the REST API as elastic.
+# es PATH [CURL OPTIONS] calls the REST API.
 es() {
   local path=${1:?usage: es PATH [CURL OPTIONS]} options=(-sS -H 'Content-Type: application/json')
   shift
@@ -7,7 +7,7 @@ es() {
   if curl --fail-with-body --version >/dev/null 2>&1; then options+=(--fail-with-body); fi
   # A pipe keeps the password out of the arguments, and leaves standard input to the request.
   curl "${options[@]}" "@{url}/${path#/}" "$@" -H @<(
-    [ -z "${ELASTIC_PASSWORD-}" ] || echo "Authorization: Basic $(printf elastic:%s "$ELASTIC_PASSWORD" | base64 -w0)"
+    [ -z "${ELASTIC_PASSWORD-}" ] || echo "Authorization: Basic $(printf %s:%s @{user} "$ELASTIC_PASSWORD" | base64 -w0)"
   )
 }
 export -f es

@@ -1,8 +1,14 @@
-# Each tool becomes a function that connects like this broker. A command with its own address runs as typed.
+# Each tool becomes a function that connects like this broker, or as a login. A command with its own address runs as typed.
 export @{jvm}
 kafka_tool() {
-  local name=$1 program=/opt/kafka/bin/$1.sh option=--command-config first=() properties=(@{properties})
+  local name=$1 program=/opt/kafka/bin/$1.sh option=--command-config first=() server=@{server} properties=(@{properties})
   shift
+  if [ -n "${LOGIN_JAAS-}" ]; then
+    server=$LOGIN_SERVER
+    properties=("security.protocol=$LOGIN_PROTOCOL" sasl.mechanism=SCRAM-SHA-512 "sasl.jaas.config=$LOGIN_JAAS")
+    # Plaintext has no CA, and a public issuer's is in the JVM's truststore.
+    [ ! -s "$LOGIN_CA" ] || properties+=(ssl.truststore.type=PEM "ssl.truststore.location=$LOGIN_CA")
+  fi
   [ -x "$program" ] || program=$(type -P "$name") || {
     echo "this image has no $name" >&2
     return 127
@@ -21,9 +27,9 @@ kafka_tool() {
   # Only this tool wants its subcommand before the address.
   if [ "$name" = kafka-cluster ]; then first=("$1") && shift; fi
   if [ ${#properties[@]} = 0 ]; then
-    "$program" "${first[@]}" --bootstrap-server @{server} "$@"
+    "$program" "${first[@]}" --bootstrap-server "$server" "$@"
   else
-    "$program" "${first[@]}" --bootstrap-server @{server} "$option" <(printf '%s\n' "${properties[@]}") "$@"
+    "$program" "${first[@]}" --bootstrap-server "$server" "$option" <(printf '%s\n' "${properties[@]}") "$@"
   fi
 }
 export -f kafka_tool

@@ -1,11 +1,14 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** All nodes are equal. A stack's start script configures cqlsh for TLS and for the administrator. */
 final class CassandraAdministration implements Administration {
@@ -25,12 +28,21 @@ final class CassandraAdministration implements Administration {
     }
 
     @Override
-    public AdminShell shell(Workload set, String pod) {
-        return AdminShell.configured(List.of("cqlsh"), "cqlsh", "-e", "DESCRIBE KEYSPACES");
+    public ClientShell shell(Workload set, String pod) {
+        return ClientShell.configured(List.of("cqlsh"), "cqlsh", "-e", "DESCRIBE KEYSPACES");
     }
 
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        List<String> options =
+                List.of("--credentials", LoginShell.FILE, "--keyspace", CassandraLogins.keyspace(account.login()));
+        return LoginShell.inPod(ClientShell.withOptions("cqlsh", options, "-e", "DESCRIBE TABLES"))
+                .withFile("[PlainTextAuthProvider]\nusername = " + account.user() + "\npassword = " + account.proof()
+                        + "\n");
+    }
+
+    @Override
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         return Forwarding.refused(
                 "a Cassandra driver connects to every node, at the pod addresses that the ring reports");
     }

@@ -1,9 +1,12 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
@@ -13,6 +16,7 @@ import dev.statefulstack.plan.Template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The client is curl. Shards replicate one by one, so a node has no lag. */
 final class ElasticsearchAdministration implements Administration {
@@ -62,21 +66,37 @@ final class ElasticsearchAdministration implements Administration {
                 : Role.other(letters.contains("m") ? "master-eligible" : "data");
     }
 
-    /** The certificate covers localhost. */
     @Override
-    public AdminShell shell(Workload set, String pod) {
+    public ClientShell shell(Workload set, String pod) {
+        return client(set, "elastic", "/_cat/indices?v");
+    }
+
+    /** The certificate covers localhost. */
+    private static ClientShell client(Workload set, String user, String example) {
         String script = Template.load("elasticsearch/shell.sh")
-                .fill("url", scheme(set) + "://localhost:" + PORT, "ca", ElasticsearchImage.CERTIFICATES + "/ca.crt");
-        return AdminShell.bash(script, "es", "/_cat/indices?v");
+                .fill(
+                        "user",
+                        KubectlText.word(user),
+                        "url",
+                        scheme(set) + "://localhost:" + PORT,
+                        "ca",
+                        ElasticsearchImage.CERTIFICATES + "/ca.crt");
+        return ClientShell.bash(script, "es", example);
     }
 
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        return LoginShell.inPod(client(set, account.user(), "/_security/_authenticate"))
+                .with("ELASTIC_PASSWORD", account.proof());
+    }
+
+    @Override
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         String ca = server(set).isHttps() ? BackupJobs.secretAt(set, ElasticsearchImage.CERTIFICATES) : "";
-        List<Forwarding.SecretValue> password = Forwarding.passwordIn(server(set), "ELASTIC_PASSWORD");
+        List<Forwarding.SecretValue> password = Forwarding.passwordIn(server(set), "ELASTIC_PASSWORD", account);
         List<String> client = new ArrayList<>(List.of("curl"));
         client.addAll(ca.isEmpty() ? List.of() : List.of("--cacert", Forwarding.CA));
-        client.addAll(password.isEmpty() ? List.of() : List.of("--user", "elastic"));
+        client.addAll(password.isEmpty() ? List.of() : List.of("--user", account == null ? "elastic" : account.user()));
         client.add(Forwarding.Endpoint.URL);
         return Forwarding.of(
                 ca,

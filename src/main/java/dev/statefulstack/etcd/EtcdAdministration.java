@@ -2,10 +2,12 @@ package dev.statefulstack.etcd;
 
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
@@ -14,6 +16,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.SecurePaths;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The image has only etcd's own programs. A stack configures etcdctl with variables. */
 final class EtcdAdministration implements Administration {
@@ -64,20 +67,36 @@ final class EtcdAdministration implements Administration {
     }
 
     @Override
-    public AdminShell shell(Workload set, String pod) {
-        return AdminShell.configured(List.of(), "etcdctl", "member", "list");
+    public ClientShell shell(Workload set, String pod) {
+        return ClientShell.configured(List.of(), "etcdctl", "member", "list");
+    }
+
+    /** In the pod, variables make etcdctl the root user. It rejects flags that shadow them, and no program there can unset them. */
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        return LoginShell.local(
+                        ClientShell.configured(List.of(), "etcdctl", "get", "--prefix", "/" + account.login() + "/"))
+                .with("ETCDCTL_ENDPOINTS", Forwarding.Endpoint.URL)
+                .with("ETCDCTL_CACERT", Forwarding.CA)
+                .with("ETCDCTL_DIAL_TIMEOUT", "10s")
+                .with("ETCDCTL_USER", account.user())
+                .with(EtcdSecurity.PASSWORD_VARIABLE, account.proof());
     }
 
     /** The certificate covers 127.0.0.1, for etcdctl in the pods. */
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         String ca = BackupJobs.secretAt(set, SecurePaths.TLS);
         List<Forwarding.SecretValue> password =
-                Forwarding.passwordIn(Server.first(set), EtcdSecurity.PASSWORD_VARIABLE);
+                Forwarding.passwordIn(Server.first(set), EtcdSecurity.PASSWORD_VARIABLE, account);
         List<String> client = new ArrayList<>(List.of("etcdctl", "--endpoints", Forwarding.Endpoint.URL));
         client.addAll(ca.isEmpty() ? List.of() : List.of("--cacert", Forwarding.CA));
-        client.addAll(password.isEmpty() ? List.of() : List.of("--user", EtcdSecurity.ROOT));
-        client.addAll(List.of("member", "list"));
+        client.addAll(
+                password.isEmpty()
+                        ? List.of()
+                        : List.of("--user", account == null ? EtcdSecurity.ROOT : account.user()));
+        client.addAll(
+                account == null ? List.of("member", "list") : List.of("get", "--prefix", "/" + account.login() + "/"));
         String url = (ca.isEmpty() ? "http://" : "https://") + Forwarding.LOOPBACK + ":" + Forwarding.PORT;
         return Forwarding.of(ca, password, new Forwarding.Endpoint(CLIENT_PORT, url, client, ""));
     }

@@ -2,9 +2,11 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
@@ -110,12 +112,17 @@ final class KafkaAdministration implements Administration {
     }
 
     @Override
-    public AdminShell shell(Workload set, String pod) {
-        return AdminShell.bash(new AdminCommands(server(set), pod).shellFunctions(), "kafka-topics.sh", "--list");
+    public ClientShell shell(Workload set, String pod) {
+        return ClientShell.bash(new AdminCommands(server(set), pod).shellFunctions(), "kafka-topics.sh", "--list");
     }
 
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        return ScramShell.of(server(set), pod, shell(set, pod), account);
+    }
+
+    @Override
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         return Forwarding.refused("a Kafka client connects to every broker, at the address that the broker advertises");
     }
 

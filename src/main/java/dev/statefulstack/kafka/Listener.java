@@ -31,7 +31,7 @@ record Listener(String name, Port port, Security security) {
     static final String CONTROLLER = "CONTROLLER";
 
     /** The listeners of a secure stack have other names and ports, so that both sets can be open during a migration. */
-    private static final String SECURE = "SECURE";
+    static final String SECURE = "SECURE";
 
     private static final String MEMBERS = "MEMBERS";
     private static final String QUORUM = "QUORUM";
@@ -46,7 +46,7 @@ record Listener(String name, Port port, Security security) {
             List.of(CLIENT, INTERNAL, CONTROLLER, ExternalAddresses.LISTENER, "KAFKA", "METRICS");
 
     /** Outside every image's own directories: /etc/kafka is an emptyDir for Confluent's image. */
-    private static final String TLS = "/etc/statefulstack/tls/";
+    static final String TLS = "/etc/statefulstack/tls/";
 
     /** The prefix of a config provider's file reference. Source: KIP-297. */
     private static final String FILE = "${dir:";

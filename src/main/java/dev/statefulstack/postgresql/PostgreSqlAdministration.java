@@ -1,16 +1,19 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Env;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Patroni reports the roles, and {@code psql} uses the member's Unix socket. */
 final class PostgreSqlAdministration implements Administration {
@@ -57,25 +60,42 @@ final class PostgreSqlAdministration implements Administration {
     }
 
     @Override
-    public AdminShell shell(Workload set, String pod) {
+    public ClientShell shell(Workload set, String pod) {
         // The home directory is read-only, and a history could keep a typed password.
-        return AdminShell.configured(List.of("psql", "--set=HISTFILE=/dev/null"), "psql", "-c", "SELECT version()");
+        return ClientShell.configured(List.of("psql", "--set=HISTFILE=/dev/null"), "psql", "-c", "SELECT version()");
+    }
+
+    /** The socket needs no password. In its own database, the user's sessions have the role of the owner, as the application's do. */
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        return LoginShell.inPod(
+                shell(set, pod).startedBy("env", "PGUSER=" + account.user(), "PGDATABASE=" + account.login()));
     }
 
     /** libpq connects to hostaddr, and verifies host. After a switchover, target_session_attrs rejects the former primary. */
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         String ca = BackupJobs.secretAt(set, PostgreSqlConfig.TLS_FOLDER);
-        String url = "postgresql://postgres@"
+        String user = account == null ? "postgres" : account.user();
+        String database = account == null ? "postgres" : account.login();
+        String url = "postgresql://" + user + "@"
                 + (ca.isEmpty() ? Forwarding.LOOPBACK : Server.first(set).host(pod)) + ":"
-                + Forwarding.PORT + "/postgres?target_session_attrs=read-write"
+                + Forwarding.PORT + "/" + database + "?target_session_attrs=read-write"
                 + (ca.isEmpty()
                         ? ""
                         : "&hostaddr=" + Forwarding.LOOPBACK + "&sslmode=verify-full&sslrootcert=" + Forwarding.CA);
+        // pgJDBC has no hostaddr, and the certificate does not name the loopback address. kubectl has already chosen
+        // the pod.
+        String jdbcUrl = "jdbc:postgresql://" + Forwarding.LOOPBACK + ":" + Forwarding.PORT + "/" + database + "?user="
+                + user + "&targetServerType=primary"
+                + (ca.isEmpty() ? "" : "&sslmode=verify-ca&sslrootcert=" + Forwarding.CA);
         Env.SecretKey password = Patroni.password(set, 0);
         return Forwarding.of(
                 ca,
-                List.of(new Forwarding.SecretValue("password", password.secret(), password.key())),
-                new Forwarding.Endpoint(Patroni.SQL_PORT, url, List.of("psql", Forwarding.Endpoint.URL), ""));
+                List.of(
+                        account != null
+                                ? account.key()
+                                : new Forwarding.SecretValue("password", password.secret(), password.key())),
+                new Forwarding.Endpoint(Patroni.SQL_PORT, url, List.of("psql", Forwarding.Endpoint.URL), "", jdbcUrl));
     }
 }

@@ -1,16 +1,21 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Template;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Each queue has its own leader, so nodes have no roles. The CLI tools authenticate with the Erlang cookie. */
 final class RabbitMqAdministration implements Administration {
@@ -30,18 +35,36 @@ final class RabbitMqAdministration implements Administration {
     }
 
     @Override
-    public AdminShell shell(Workload set, String pod) {
-        return AdminShell.bash("", "rabbitmqctl", "list_vhosts");
+    public ClientShell shell(Workload set, String pod) {
+        return ClientShell.bash("", "rabbitmqctl", "list_vhosts");
+    }
+
+    /** The image's tools use the cookie or the management API, and a login has only AMQP. So the shell brings a client. */
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        Forwarding ports = forwarding(set, pod, account);
+        String script = Template.load("rabbitmq/shell.sh")
+                .fill(
+                        "port",
+                        Integer.toString(ports.endpoints().get(0).port()),
+                        "ca",
+                        KubectlText.word(ports.caSecret().isEmpty() ? "" : RabbitMqStack.TLS_FOLDER + "/ca.crt"));
+        return LoginShell.inPod(ClientShell.bash(script, "amqp", "check"))
+                .with("AMQP_PROGRAM", Template.load("rabbitmq/amqp.erl").fill())
+                .with("AMQP_USER", account.user())
+                .with("AMQP_PASSWORD", account.proof())
+                .with("AMQP_VHOST", account.login());
     }
 
     /** The query parameters are those of RabbitMQ's own URIs, which only some client libraries read. */
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         Server server = Server.first(set);
         String ca = BackupJobs.secretAt(set, RabbitMqStack.TLS_FOLDER);
         String host = ca.isEmpty() ? "" : server.host(pod);
-        String user = server.env("RABBITMQ_DEFAULT_USER");
-        String local = (user.isEmpty() ? "" : user + "@") + Forwarding.LOOPBACK + ":" + Forwarding.PORT;
+        String user = account == null ? server.env("RABBITMQ_DEFAULT_USER") : account.user();
+        String local = (user.isEmpty() ? "" : user + "@") + Forwarding.LOOPBACK + ":" + Forwarding.PORT
+                + (account == null ? "" : "/" + account.login());
         List<Forwarding.Endpoint> endpoints = new ArrayList<>();
         for (MapNode port : Nodes.maps(server.container(), "ports")) {
             int number = Nodes.integer(port, 0, "containerPort");
@@ -52,12 +75,12 @@ final class RabbitMqAdministration implements Administration {
                         0,
                         new Forwarding.Endpoint(
                                 number, name + "://" + local + (ca.isEmpty() ? "" : verified), List.of(), ""));
-            } else if (name.equals("management")) {
+            } else if (name.equals("management") && account == null) {
                 String url =
                         (ca.isEmpty() ? "http://" + Forwarding.LOOPBACK : "https://" + host) + ":" + Forwarding.PORT;
                 endpoints.add(new Forwarding.Endpoint(number, url, List.of(), host));
             }
         }
-        return new Forwarding("", endpoints, ca, Forwarding.passwordIn(server, "RABBITMQ_DEFAULT_PASS"));
+        return new Forwarding("", endpoints, ca, Forwarding.passwordIn(server, "RABBITMQ_DEFAULT_PASS", account));
     }
 }

@@ -1,9 +1,11 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
@@ -14,6 +16,7 @@ import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The servers report their roles, and the CLI reads the administrator's password from REDISCLI_AUTH. */
 final class ValkeyAdministration implements Administration {
@@ -63,28 +66,41 @@ final class ValkeyAdministration implements Administration {
         return Handover.ON_STOP;
     }
 
-    /** Without -e, the CLI exits with 0 after an error reply. */
     @Override
-    public AdminShell shell(Workload set, String pod) {
+    public ClientShell shell(Workload set, String pod) {
+        return client(set, List.of());
+    }
+
+    /** Without -e, the CLI exits with 0 after an error reply. */
+    private static ClientShell client(Workload set, List<String> user) {
         List<String> cli = Valkey.cli(Server.first(set));
         List<String> options = new ArrayList<>(cli.subList(1, cli.size()));
-        AdminShell prompt = AdminShell.withOptions(cli.get(0), options);
+        options.addAll(user);
+        ClientShell prompt = ClientShell.withOptions(cli.get(0), options);
         options.add("-e");
-        AdminShell once = AdminShell.withOptions(cli.get(0), options, "info", "keyspace");
-        return new AdminShell(prompt.interactive(), once.command(), once.example());
+        ClientShell once = ClientShell.withOptions(cli.get(0), options, "info", "keyspace");
+        return new ClientShell(prompt.interactive(), once.command(), once.example());
+    }
+
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        return LoginShell.inPod(client(set, List.of("--user", account.user()))).with("REDISCLI_AUTH", account.proof());
     }
 
     /** The CLI verifies the CA, but no host name. Libraries verify both. */
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         Server server = Server.first(set);
         String ca = Valkey.tls(server).isEmpty() ? "" : BackupJobs.secretAt(set, Valkey.tls(server));
         String host = ca.isEmpty() ? "" : server.host(pod);
-        List<Forwarding.SecretValue> password = Forwarding.passwordIn(server, "REDISCLI_AUTH");
+        List<Forwarding.SecretValue> password = Forwarding.passwordIn(server, "REDISCLI_AUTH", account);
         List<String> client = new ArrayList<>(List.of(Valkey.cli(server).get(0), "-p", Forwarding.PORT));
         client.addAll(ca.isEmpty() ? List.of() : List.of("--tls", "--cacert", Forwarding.CA));
+        client.addAll(account == null ? List.of() : List.of("--user", account.user()));
         client.addAll(password.isEmpty() ? List.of() : List.of("--askpass"));
-        String url = (ca.isEmpty() ? "redis://" + Forwarding.LOOPBACK : "rediss://" + host) + ":" + Forwarding.PORT;
+        String user = account == null ? "" : account.user() + "@";
+        String url = (ca.isEmpty() ? "redis://" + user + Forwarding.LOOPBACK : "rediss://" + user + host) + ":"
+                + Forwarding.PORT;
         return Forwarding.of(ca, password, new Forwarding.Endpoint(PORT, url, client, host));
     }
 }

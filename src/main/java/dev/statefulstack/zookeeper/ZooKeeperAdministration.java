@@ -1,8 +1,11 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
@@ -14,6 +17,7 @@ import dev.statefulstack.plan.SecurePaths;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** {@code srvr} reports the roles. A stack configures {@code zkCli.sh} for TLS with a variable. */
 final class ZooKeeperAdministration implements Administration {
@@ -64,21 +68,36 @@ final class ZooKeeperAdministration implements Administration {
     }
 
     @Override
-    public AdminShell shell(Workload set, String pod) {
+    public ClientShell shell(Workload set, String pod) {
         String host = ca(set).isEmpty() ? "localhost" : Server.first(set).host(pod);
-        return AdminShell.withOptions("zkCli.sh", List.of("-server", host + ":" + ZooKeeperTls.CLIENT_PORT), "ls", "/");
+        return ClientShell.withOptions(
+                "zkCli.sh", List.of("-server", host + ":" + ZooKeeperTls.CLIENT_PORT), "ls", "/");
+    }
+
+    /** A login is a client certificate. Of two values for a system property, the JVM takes the last. */
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        if (ca(set).isEmpty()) {
+            throw new UnusableInputException(
+                    "--login: " + pod + " has no TLS, so a login cannot present its certificate"
+                            + "\n  fix: call .secure(), or leave out --login");
+        }
+        String flags = Server.first(set).env("CLIENT_JVMFLAGS")
+                + " -Dzookeeper.ssl.keyStore.type=PEM -Dzookeeper.ssl.keyStore.location=" + LoginShell.FILE;
+        return LoginShell.inPod(shell(set, pod)).with("CLIENT_JVMFLAGS", flags).withFile(account.proof());
     }
 
     /** The client verifies the name that it connects to, and has no option for another address. */
     @Override
-    public Forwarding forwarding(Workload set, String pod) {
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         String host = ca(set).isEmpty() ? "" : Server.first(set).host(pod);
         String admin = BackupJobs.secretAt(set, SecurePaths.ADMIN_CERTIFICATE);
+        List<Forwarding.SecretValue> keystore = admin.isEmpty()
+                ? List.of()
+                : List.of(new Forwarding.SecretValue("keystore", admin, Certificate.COMBINED_PEM));
         return Forwarding.of(
                 ca(set),
-                admin.isEmpty()
-                        ? List.of()
-                        : List.of(new Forwarding.SecretValue("keystore", admin, Certificate.COMBINED_PEM)),
+                account == null ? keystore : List.of(account.key()),
                 new Forwarding.Endpoint(
                         ZooKeeperTls.CLIENT_PORT,
                         (host.isEmpty() ? Forwarding.LOOPBACK : host) + ":" + Forwarding.PORT,

@@ -34,7 +34,7 @@ final class DailyChecks {
             String connected) {}
 
     /** Verifies the certificate for the name in the URL. */
-    private static final String HANDSHAKE = "handshake() { openssl s_client -connect 127.0.0.1:$port -CAfile \"$ca\""
+    static final String HANDSHAKE = "handshake() { openssl s_client -connect 127.0.0.1:$port -CAfile \"$ca\""
             + " -verify_return_error -brief \"$@\" 2>&1; }\n";
 
     private static final String VERIFIED = "Verification: OK";
@@ -139,7 +139,7 @@ final class DailyChecks {
                     "cluster_name"));
 
     /** Starts the command, and reads what it prints into variables. */
-    private static final String FORWARD = """
+    static final String FORWARD = """
             has() { command -v "$1" >/dev/null || { echo "not run, because it is not installed: $1"; false; }; }
             field() { sed -n "s/^$1: *//p" forward.out; }
             : >forward.out
@@ -161,7 +161,7 @@ final class DailyChecks {
             """;
 
     /** Records the arguments of kubectl, which contain those of the program in the pod. */
-    private static final String RECORDED = """
+    static final String RECORDED = """
             mkdir -p recorded
             printf '#!/bin/sh\\necho "$*" >>"%s/arguments.log"\\nexec %s "$@"\\n' "$PWD" "$(command -v kubectl)" >recorded/kubectl
             chmod +x recorded/kubectl

@@ -12,6 +12,7 @@ final class DailyRun implements AutoCloseable {
     private static final String SERVERS = "-l app.kubernetes.io/instance=db,apps.kubernetes.io/pod-index";
 
     private final SecuringRun run;
+    private final String system;
     private final String namespace;
     private final ServerBase<?> stack;
 
@@ -19,6 +20,7 @@ final class DailyRun implements AutoCloseable {
     DailyRun(String system, Protocol protocol, ServerBase<?> stack) throws IOException {
         run = new SecuringRun(system, "daily", protocol);
         namespace = system + "-daily";
+        this.system = system;
         this.stack = stack;
         run.manifests(stack, Environment::secure);
         run.stage("the first start", () -> run.command("apply --yes"));
@@ -40,6 +42,7 @@ final class DailyRun implements AutoCloseable {
 
     void statusShellAndPortForward() {
         stage("status, shell and port-forward", () -> DailyChecks.check(run::run, namespace, "db"));
+        stage("--login", () -> LoginChecks.check(run::run, system, namespace, "db"));
     }
 
     void switchover() {

@@ -1,11 +1,13 @@
 package dev.statefulstack.sweep;
 
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Which member leads in each stack of a simulated cluster. At first, it is the one with the ordinal 1. */
 final class Leaders {
@@ -120,13 +123,18 @@ final class Leaders {
         }
 
         @Override
-        public AdminShell shell(Workload set, String pod) {
+        public ClientShell shell(Workload set, String pod) {
             return real.shell(set, pod);
         }
 
         @Override
-        public Forwarding forwarding(Workload set, String pod) {
-            return real.forwarding(set, pod);
+        public LoginShell shellAs(Workload set, String pod, Account account) {
+            return real.shellAs(set, pod, account);
+        }
+
+        @Override
+        public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
+            return real.forwarding(set, pod, account);
         }
     }
 }

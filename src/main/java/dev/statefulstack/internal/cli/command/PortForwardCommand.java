@@ -51,7 +51,12 @@ final class PortForwardCommand implements Callable<Integer> {
             }
             StackInput.Named named = input.one(commands.err);
             Cluster cluster = named.cluster();
-            return new PortForward(cluster, Foreground.in(cluster.context()), named.stack(), commands.out)
+            return new PortForward(
+                            cluster,
+                            Foreground.in(cluster.context()),
+                            named.stack(),
+                            destination.account(named),
+                            commands.out)
                     .run(port, () -> destination.in(cluster, LiveStacks.again(cluster.kube(), named.stack())));
         });
     }

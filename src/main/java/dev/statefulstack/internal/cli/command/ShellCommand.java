@@ -19,12 +19,12 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code shell}: the system's own client, as administrator. */
+/** {@code shell}: the system's own client, as administrator or as a login. */
 @Command(
         name = "shell",
         customSynopsis = "statefulstack shell [OPTIONS] NAME [MANIFESTS] [-- COMMAND...]",
         description = {
-            "Opens a running stack's own client as administrator, on the primary if there is one.",
+            "Opens a running stack's own client as administrator or as a login, on the primary if there is one.",
             "After --, runs one command there instead, with your standard input. Uses kubectl exec."
         },
         preprocessor = ShellCommand.CommandTaker.class,
@@ -34,7 +34,7 @@ import picocli.CommandLine.ParentCommand;
         exitCodeList = {
             "0:the client has succeeded; if it fails, its exit code is passed on",
             "1:the stack is stopped, or has no primary",
-            "2:the command line is wrong, or the stack cannot be read"
+            "2:the command line is wrong, or the stack or the login cannot be read"
         })
 final class ShellCommand implements Callable<Integer> {
     @ParentCommand
@@ -68,14 +68,16 @@ final class ShellCommand implements Callable<Integer> {
         return Terminal.exitCode(commands, "shell", () -> {
             StackInput.Named named = input.one(commands.err);
             Shell shell = new Shell(
+                    named.cluster(),
                     Foreground.in(named.cluster().context()),
                     named.stack(),
                     destination.in(named.cluster(), named.stack()),
-                    ProgressLine.isTerminal());
+                    destination.account(named),
+                    ProgressLine.isTerminal(),
+                    commands.err);
             commands.err.flush();
             return command.isEmpty()
-                    ? shell.open(
-                            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), commands.err)
+                    ? shell.open(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)))
                     : shell.run(command);
         });
     }

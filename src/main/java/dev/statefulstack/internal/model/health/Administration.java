@@ -87,8 +87,11 @@ public interface Administration {
     }
 
     /** Returns the administrator's client in a pod that {@link #servesClients}. */
-    AdminShell shell(Workload set, String pod);
+    ClientShell shell(Workload set, String pod);
 
-    /** Returns how a client outside Kubernetes reaches such a pod. */
-    Forwarding forwarding(Workload set, String pod);
+    /** Returns the client that connects to such a pod as a login. */
+    LoginShell shellAs(Workload set, String pod, Account account);
+
+    /** Returns how a client outside Kubernetes reaches such a pod: as a login, or with null as the administrator. */
+    Forwarding forwarding(Workload set, String pod, @Nullable Account account);
 }

@@ -1,10 +1,12 @@
 package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.annotation.Internal;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
-/** Runs kubectl for as long as the user wants, without a timeout. For all other calls, see {@link Kube}. */
+/** Runs kubectl or a client for as long as the user wants, without a timeout. For all other calls, see {@link Kube}. */
 @Internal
 public interface Foreground {
     /**
@@ -16,6 +18,9 @@ public interface Foreground {
 
     /** Runs kubectl with the standard error of this process, passes on each line of its output, and returns its exit code. */
     int follow(List<String> arguments, Consumer<String> lines);
+
+    /** Like {@link #attach}, for another program on this machine, with more environment variables. */
+    int runLocally(List<String> program, Map<String, String> variables, boolean readsInput) throws IOException;
 
     /** Returns the kubectl on the user's PATH. The context is empty for the current one. */
     static Foreground in(String context) {

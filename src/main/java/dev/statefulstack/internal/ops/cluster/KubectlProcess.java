@@ -48,6 +48,16 @@ record KubectlProcess(String context) implements Kube, Foreground {
         return inForeground(arguments, false, lines);
     }
 
+    @Override
+    public int runLocally(List<String> program, Map<String, String> variables, boolean readsInput) throws IOException {
+        try {
+            return Subprocess.inForeground(program, variables, readsInput, null);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UnusableInputException("interrupted while " + program.get(0) + " ran");
+        }
+    }
+
     private int inForeground(List<String> arguments, boolean readsInput, @Nullable Consumer<String> lines) {
         try {
             return Subprocess.inForeground(command(arguments), ENVIRONMENT, readsInput, lines);

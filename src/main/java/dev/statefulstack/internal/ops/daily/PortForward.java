@@ -4,7 +4,9 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -28,10 +30,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** {@code port-forward}: forwards local ports to one member, and says how to connect with a verified certificate. */
 @Internal
@@ -44,6 +49,7 @@ public final class PortForward {
     private final Cluster cluster;
     private final Foreground kubectl;
     private final LiveStack stack;
+    private final @Nullable Account account;
     private final PrintStream out;
 
     /** By the port in the pod. They stay the same when it reconnects. */
@@ -51,25 +57,34 @@ public final class PortForward {
 
     private UnaryOperator<String> certifiedName = UnaryOperator.identity();
 
-    /** Fails at once for a system whose clients cannot work through a forwarded port. */
-    public PortForward(Cluster cluster, Foreground kubectl, LiveStack stack, PrintStream out) {
+    /**
+     * Fails at once for a system whose clients cannot work through a forwarded port.
+     *
+     * @param account null for the administrator
+     */
+    public PortForward(
+            Cluster cluster, Foreground kubectl, LiveStack stack, @Nullable Account account, PrintStream out) {
         this.cluster = cluster;
         this.kubectl = kubectl;
         this.stack = stack;
+        this.account = account;
         this.out = out;
         Administration system = Destination.system(stack);
         Workload set = stack.sets().stream()
                 .filter(system::servesClients)
                 .findFirst()
                 .orElse(stack.sets().get(0));
-        String refusal = system.forwarding(set, set.firstPod()).refusal();
+        String refusal = system.forwarding(set, set.firstPod(), account).refusal();
         if (!refusal.isEmpty()) {
+            ClientShell client = account == null
+                    ? system.shell(set, set.firstPod())
+                    : system.shellAs(set, set.firstPod(), account).client();
             throw new UnusableInputException(stack + " cannot be reached through one forwarded port: " + refusal
                     + "\n  fix: run the client in the cluster: "
                     + KubectlText.inContext(
                             cluster.context(), KubectlText.statefulstack(stack.namespace(), "shell", stack.name()))
-                    + " -- "
-                    + KubectlText.line(system.shell(set, set.firstPod()).example()));
+                    + (account == null ? "" : " --login " + account.login()) + " -- "
+                    + KubectlText.line(client.example()));
         }
     }
 
@@ -81,6 +96,42 @@ public final class PortForward {
      * @param destination finds the member, at the start and after each loss
      */
     public int run(int port, Supplier<LiveStack.Member> destination) {
+        return forward(port, destination, this::announce);
+    }
+
+    /** Forwards until this process exits. When the port is open, returns the values of the placeholders for the URL and the CA. */
+    Map<String, String> inBackground(LiveStack.Member member) {
+        CompletableFuture<Map<String, String>> opened = new CompletableFuture<>();
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        forward(0, () -> member, (same, forwarding, ca) -> {
+                            Forwarding.Endpoint first = forwarding.endpoints().get(0);
+                            opened.complete(
+                                    Map.of(Forwarding.Endpoint.URL, filled(first.url(), first, ca), Forwarding.CA, ca));
+                        });
+                        opened.completeExceptionally(
+                                StoppedException.failed("kubectl cannot forward a port to " + member.name()));
+                    } catch (RuntimeException e) {
+                        opened.completeExceptionally(e);
+                    }
+                },
+                "port-forward");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            return opened.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** Is told when all ports to another member are open. */
+    private interface Listener {
+        void opened(LiveStack.Member member, Forwarding forwarding, String ca);
+    }
+
+    private int forward(int port, Supplier<LiveStack.Member> destination, Listener listener) {
         LiveStack.Member member = destination.get();
         Forwarding first = forwarding(member);
         String ca = first.caSecret().isEmpty() ? "" : saveCa(first.caSecret());
@@ -98,7 +149,7 @@ public final class PortForward {
                 if (listens.matches() && open.add(Integer.valueOf(listens.group(2)))) {
                     localPorts.put(Integer.valueOf(listens.group(2)), listens.group(1));
                     if (isNews && open.size() == forwarding.endpoints().size()) {
-                        announce(current, forwarding, ca);
+                        listener.opened(current, forwarding, ca);
                     }
                 }
             });
@@ -111,7 +162,7 @@ public final class PortForward {
     }
 
     private Forwarding forwarding(LiveStack.Member member) {
-        return Destination.system(stack).forwarding(member.set(), member.name());
+        return Destination.system(stack).forwarding(member.set(), member.name(), account);
     }
 
     /** With both IP families, kubectl would succeed while another program has the port on the address of the URLs. */
@@ -148,16 +199,14 @@ public final class PortForward {
         StringBuilder text = new StringBuilder("Forwarding to " + member.name() + ". Press Ctrl-C to stop.\n");
         for (Forwarding.Endpoint endpoint : forwarding.endpoints()) {
             String port = Objects.requireNonNull(localPorts.get(endpoint.port()));
-            String inUrl = URLEncoder.encode(ca, StandardCharsets.UTF_8)
-                    .replace("+", "%20")
-                    .replace("%2F", "/");
-            String url = endpoint.url().replace(Forwarding.PORT, port).replace(Forwarding.CA, inUrl);
+            String url = filled(endpoint.url(), endpoint, ca);
             List<String> client = endpoint.client().stream()
                     .map(word -> word.replace(Forwarding.PORT, port)
                             .replace(Forwarding.CA, ca)
                             .replace(Forwarding.Endpoint.URL, url))
                     .toList();
             text.append(line("url", url))
+                    .append(line("jdbc", filled(endpoint.jdbcUrl(), endpoint, ca)))
                     .append(line("hosts", endpoint.host().isEmpty() ? "" : Forwarding.LOOPBACK + " " + endpoint.host()))
                     .append(line("client", KubectlText.line(client)));
         }
@@ -175,6 +224,15 @@ public final class PortForward {
         String host = Server.first(member.set()).host(member.name());
         out.print(Printable.text(text.toString().replace(host, certifiedName.apply(host))));
         out.flush();
+    }
+
+    /** Returns a URL with the local port and the path of the CA. */
+    private String filled(String url, Forwarding.Endpoint endpoint, String ca) {
+        String path = URLEncoder.encode(ca, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
+        return url.replace(Forwarding.PORT, Objects.requireNonNull(localPorts.get(endpoint.port())))
+                .replace(Forwarding.CA, path);
     }
 
     private static String line(String label, String value) {

@@ -3,9 +3,12 @@ package dev.statefulstack.internal.ops.daily;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.health.AdminShell;
+import dev.statefulstack.internal.model.health.Account;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.LoginShell;
+import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Foreground;
-import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,7 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@code shell}: runs the system's client in a member, where the credentials and certificates already are. */
+/** {@code shell}: runs the system's client against a member, as the administrator or as a login. */
 @Internal
 public final class Shell {
     /** A word is made of bare and quoted parts, as in a POSIX shell, but without escapes and variables. */
@@ -25,22 +28,38 @@ public final class Shell {
 
     private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
 
-    private final Foreground kubectl;
+    private final Launcher launcher;
+    private final PrintStream err;
     private final LiveStack.Member member;
-    private final AdminShell client;
+    private final ClientShell client;
     private final boolean isTerminal;
 
-    /** With a terminal, the program in the pod gets one too. Without, its output arrives byte for byte. */
-    public Shell(Foreground kubectl, LiveStack stack, LiveStack.Member member, boolean isTerminal) {
-        this.kubectl = kubectl;
+    /** @param account null for the administrator, whose credentials the pod already has */
+    public Shell(
+            Cluster cluster,
+            Foreground kubectl,
+            LiveStack stack,
+            LiveStack.Member member,
+            @Nullable Account account,
+            boolean isTerminal,
+            PrintStream err) {
+        Administration system = Destination.system(stack);
+        LoginShell shell = account == null
+                ? LoginShell.inPod(system.shell(member.set(), member.name()))
+                : system.shellAs(member.set(), member.name(), account);
+        this.launcher = shell.isLocal()
+                ? new LocalLauncher(
+                        kubectl, shell, new PortForward(cluster, kubectl, stack, account, err).inBackground(member))
+                : new PodLauncher(cluster.kube(), kubectl, member, shell, isTerminal, err);
+        this.err = err;
         this.member = member;
-        this.client = Destination.system(stack).shell(member.set(), member.name());
+        this.client = shell.client();
         this.isTerminal = isTerminal;
     }
 
     /** Runs one command, and returns its exit code. */
     public int run(List<String> command) {
-        return exec(client.command().apply(command), true);
+        return launcher.run(client.command().apply(command), true);
     }
 
     /**
@@ -48,23 +67,22 @@ public final class Shell {
      *
      * @param in is read only for a client without a prompt
      */
-    public int open(BufferedReader in, PrintStream err) {
+    public int open(BufferedReader in) {
         if (isTerminal) {
             err.println(Printable.line("Connected to " + member.name() + ". Press Ctrl-D to leave."));
-            if (client.interactive().isEmpty()
-                    || !client.interactive().get(0).equals(client.example().get(0))) {
+            if (!client.interactive().contains(client.example().get(0))) {
                 err.println("Try: " + KubectlText.line(client.example()));
             }
         }
         try {
-            return client.interactive().isEmpty() ? prompt(in, err) : exec(client.interactive(), true);
+            return client.interactive().isEmpty() ? prompt(in) : launcher.run(client.interactive(), true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Runs each line as a command of the client. Without a terminal, it stops at the first failure. */
-    private int prompt(BufferedReader in, PrintStream err) throws IOException {
+    private int prompt(BufferedReader in) throws IOException {
         String program = client.example().get(0);
         int exitCode = 0;
         while (isTerminal || exitCode == 0) {
@@ -83,7 +101,7 @@ public final class Shell {
                 if (!words.get(0).equals(program)) {
                     words.add(0, program);
                 }
-                exitCode = exec(client.command().apply(words), isTerminal);
+                exitCode = launcher.run(client.command().apply(words), isTerminal);
             }
         }
         return exitCode;
@@ -98,13 +116,5 @@ public final class Shell {
             end = word.end();
         }
         return line.substring(end).isBlank() ? words : null;
-    }
-
-    private int exec(List<String> program, boolean readsInput) {
-        List<String> words = new ArrayList<>(List.of("exec", member.name(), "-c", member.container()));
-        words.addAll(!readsInput ? List.of() : isTerminal ? List.of("--stdin", "--tty") : List.of("--stdin"));
-        words.add("--");
-        words.addAll(program);
-        return kubectl.attach(Kube.in(member.set().namespace(), words), readsInput);
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Golden;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.compat.ReleasedManifests;
-import dev.statefulstack.internal.model.health.AdminShell;
 import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -80,8 +80,8 @@ class AdministrationTest {
         Administration system = Objects.requireNonNull(stack.administration());
         Workload set =
                 stack.sets().stream().filter(system::servesClients).findFirst().orElseThrow();
-        AdminShell shell = system.shell(set, set.firstPod());
-        Forwarding forwarding = system.forwarding(set, set.firstPod());
+        ClientShell shell = system.shell(set, set.firstPod());
+        Forwarding forwarding = system.forwarding(set, set.firstPod(), null);
 
         assertThat(stack.sets())
                 .as(name)

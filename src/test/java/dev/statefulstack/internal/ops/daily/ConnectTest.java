@@ -52,22 +52,30 @@ class ConnectTest implements Foreground {
         return attach(arguments, false);
     }
 
+    @Override
+    public int runLocally(List<String> program, Map<String, String> variables, boolean readsInput) {
+        throw new AssertionError("the administrator's clients run in the pod");
+    }
+
     private LiveStack.Member member(String stack, @Nullable String pod) {
         return Destination.of(shop, shop.stack(stack), pod, Kube.QUICK);
     }
 
     private PortForward forward(String stack) {
-        return new PortForward(new Cluster(shop, Timer.SYSTEM, "", out), this, shop.stack(stack), out);
+        return new PortForward(new Cluster(shop, Timer.SYSTEM, "", out), this, shop.stack(stack), null, out);
+    }
+
+    private Shell shell(LiveStack stack, LiveStack.Member member, boolean isTerminal) {
+        return new Shell(new Cluster(shop, Timer.SYSTEM, "", out), this, stack, member, null, isTerminal, out);
     }
 
     @Test
     void aCommandRunsOnThePrimaryWithTheClientsOptions() {
         exitCodes.add(7);
 
-        assertThat(new Shell(this, shop.stack("cache"), member("cache", null), false)
-                        .run(List.of("valkey-cli", "get", "a b")))
+        assertThat(shell(shop.stack("cache"), member("cache", null), false).run(List.of("valkey-cli", "get", "a b")))
                 .isEqualTo(7);
-        new Shell(this, shop.stack("db"), member("db", null), true).open(new BufferedReader(new StringReader("")), out);
+        shell(shop.stack("db"), member("db", null), true).open(new BufferedReader(new StringReader("")));
 
         assertThat(started)
                 .containsExactly(
@@ -108,13 +116,12 @@ class ConnectTest implements Foreground {
     @Test
     void etcdRunsEachLineAndStopsAtAFailure() throws IOException {
         LiveStack etcd = new RunningShop(Golden.read("etcd", "secure")).stack("etcd");
-        Shell shell = new Shell(this, etcd, etcd.members().get(0), false);
+        Shell shell = shell(etcd, etcd.members().get(0), false);
         exitCodes.addAll(List.of(0, 5));
 
-        assertThat(shell.open(
-                        new BufferedReader(new StringReader("put k 'a \"b'c \"\"\n\netcdctl get k\nnever\n")), out))
+        assertThat(shell.open(new BufferedReader(new StringReader("put k 'a \"b'c \"\"\n\netcdctl get k\nnever\n"))))
                 .isEqualTo(5);
-        assertThat(shell.open(new BufferedReader(new StringReader("put k 'open\nnever\n")), out))
+        assertThat(shell.open(new BufferedReader(new StringReader("put k 'open\nnever\n"))))
                 .isEqualTo(2);
         assertThat(started)
                 .map(call -> call.replaceFirst(".*\\|--\\|", ""))
