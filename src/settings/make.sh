@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes the lists of settings and of their types in src/main/texts/settings anew, from the jars of each
 # version that is supported. Needs a JDK of 21 or newer, because Elasticsearch 9 does. For a new version of a server,
-# add it here; for one of Redis or Valkey, which are no jars, add it to valkey.py.
+# add it here; Redis, Valkey and etcd have no jars, so their versions are in valkey.py and etcd.py.
 set -eu
 cd "$(dirname "$0")/../.."
 
@@ -18,6 +18,9 @@ jars() {
 jars kafka org.apache.kafka kafka_2.13 3.6.2 3.7.2 3.8.1 3.9.2 4.0.2 4.1.2 4.2.2 4.3.2 4.4.0
 jars cassandra org.apache.cassandra cassandra-all 4.1.10 5.0.9
 jars elasticsearch org.elasticsearch elasticsearch 8.19.21 9.0.8 9.1.9 9.2.4 9.5.3
+jars zookeeper org.apache.zookeeper zookeeper 3.9.7
+python3 -B src/settings/zookeeper.py target/settings/zookeeper-3.9/lib/zookeeper-3.9.7.jar
+rm -r target/settings/zookeeper-3.9
 
 # RabbitMQ is in no repository of Maven. Each suite of Debian has one version.
 # shellcheck source=src/nodes/debian.sh
@@ -37,3 +40,4 @@ rm -r target/settings
 
 python3 -B src/settings/valkey.py
 python3 -B src/settings/postgresql.py
+python3 -B src/settings/etcd.py

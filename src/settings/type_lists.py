@@ -13,3 +13,15 @@ def write(system: str, types: dict[str, dict[str, str]]) -> None:
         if fields[1:] != ["any"]:
             lines.append("\t".join([name, *fields[1:]]) + "\n")
     (pathlib.Path(__file__).resolve().parents[1] / f"main/texts/settings/types/{system}.txt").write_text("".join(lines))
+
+
+def write_with_names(system: str, versions: list[str], types: dict[str, dict[str, str]]) -> None:
+    """Also writes the list of names, whose format ServerSettings.java describes."""
+    lines = ["versions " + " ".join(versions)]
+    for name, by_version in sorted(types.items()):
+        has = list(by_version)
+        since = "" if has[0] == versions[0] else f" since {has[0]}"
+        until = "" if has[-1] == versions[-1] else f" until {has[-1]}"
+        lines.append(name + since + until)
+    (pathlib.Path(__file__).resolve().parents[1] / f"main/texts/settings/{system}.txt").write_text("\n".join([*lines, ""]))
+    write(system, types)

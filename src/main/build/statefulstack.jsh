@@ -13,15 +13,26 @@ import java.util.stream.*;
 
 import dev.statefulstack.*;
 // SYSTEMS
+import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.Step;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.change.Verdict;
+import dev.statefulstack.check.Finding;
+import dev.statefulstack.check.Severity;
+import dev.statefulstack.lint.Lint;
+import dev.statefulstack.lint.LintResult;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.DnsRecord;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Port;
@@ -29,12 +40,21 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
 import dev.statefulstack.stack.AnyStack;
+import dev.statefulstack.stack.ApplicationBase;
 import dev.statefulstack.stack.Environment;
+import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Manifests;
+import dev.statefulstack.stack.ProcessBase;
+import dev.statefulstack.stack.Requirement;
+import dev.statefulstack.stack.ServerBase;
+import dev.statefulstack.stack.StackBase;
+import dev.statefulstack.stack.StackProvider;
+import dev.statefulstack.stack.SupportsBackup;
 import static dev.statefulstack.script.Scripts.emit;
 
 // For .edit(StatefulSet.class, ...) and its like. Our Probe and Toleration stand before those of the model.
 import io.fabric8.kubernetes.api.model.*;
 import io.fabric8.kubernetes.api.model.apps.*;
+import io.fabric8.kubernetes.api.model.batch.v1.*;
 import io.fabric8.kubernetes.api.model.networking.v1.*;
 import io.fabric8.kubernetes.api.model.policy.v1.*;

@@ -249,7 +249,7 @@ class PublicApiTest {
         return api;
     }
 
-    private static SortedMap<String, Set<String>> api() throws Exception {
+    static SortedMap<String, Set<String>> api() throws Exception {
         SortedMap<String, Set<String>> api = new TreeMap<>();
         Deque<Class<?>> next = new ArrayDeque<>(BEGINNINGS);
         while (!next.isEmpty()) {

@@ -248,7 +248,7 @@ class SecretsInOutputTest {
                 secret -> StatefulStack.valkey("a").config("requirepass", secret),
                 secret -> StatefulStack.valkey("a").config("masterauth", secret),
                 secret -> StatefulStack.valkey("a").config("user", "app on >" + secret + " ~* +@all\n"),
-                secret -> StatefulStack.valkey("a").password(secret, "password"),
+                secret -> StatefulStack.valkey("a").adminPassword(secret, "password"),
                 secret -> StatefulStack.rabbitmq("a").config("default_pass", secret + "\n"),
                 secret -> StatefulStack.kafka("a").config("ssl.key.password", secret),
                 secret -> StatefulStack.kafka("a")

@@ -13,7 +13,6 @@ final class CassandraOptions {
     static final Option<Integer> NUM_TOKENS = Option.of("numTokens");
     static final Option<String> HEAP = Option.of("heap");
     static final Option<KeyValue> CONFIG = Option.of("config");
-    static final Option<String> JVM_OPTION = Option.of("jvmOption");
 
     /** Unset if automated repair is off. */
     static final Option<String> REPAIR_INTERVAL = Option.of("repairInterval");

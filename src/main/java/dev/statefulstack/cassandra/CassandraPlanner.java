@@ -20,6 +20,7 @@ import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -307,7 +308,7 @@ final class CassandraPlanner {
             // nodetool does not get these options. Source: apache/cassandra bin/nodetool.
             options.add(agent.flag());
         }
-        for (String option : settings.options().values(CassandraOptions.JVM_OPTION)) {
+        for (String option : settings.options().values(JvmOptions.OPTION)) {
             options.add(option);
         }
         Map<String, String> config = config(settings);

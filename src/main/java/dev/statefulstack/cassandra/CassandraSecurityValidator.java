@@ -6,6 +6,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
@@ -99,7 +100,7 @@ final class CassandraSecurityValidator extends ChecksBase {
     /** Source: apache/cassandra conf/cassandra-env.sh. */
     private void remoteJmx() {
         String why = "opens JMX to other pods";
-        for (Setting<String> setting : settings.options().given(CassandraOptions.JVM_OPTION)) {
+        for (Setting<String> setting : settings.options().given(JvmOptions.OPTION)) {
             if (setting.get().matches("-D(cassandra\\.jmx\\.remote|com\\.sun\\.management\\.jmxremote)\\.port=.*")) {
                 refuseInSecureStack(setting, why);
             }

@@ -19,6 +19,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
@@ -112,6 +113,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
                 described);
     }
 
+    /** Removes a data center that {@link #dataCenter(String, UnaryOperator)} added. */
+    public CassandraStack withoutDataCenter(String name) {
+        return unset(CassandraOptions.DATA_CENTERS, name, "withoutDataCenter");
+    }
+
     /**
      * Adds a rack that can run in any zone, in a cluster with a single datacenter. Each rack is a StatefulSet called
      * {@code <name>-<dc>-<rack>}. Use as many racks as your keyspaces' replication factor, or none.
@@ -146,6 +152,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
         return add(CassandraOptions.LATER_RACKS, rack, name, zone);
     }
 
+    /** Undoes {@link #rack}, {@link #racks} and {@link #laterRack}. */
+    public CassandraStack withoutRacks() {
+        return unset(CassandraOptions.RACKS).unset(CassandraOptions.LATER_RACKS);
+    }
+
     /**
      * Makes Argo CD update one rack at a time: each rack's StatefulSet gets its own sync wave, and Argo CD waits for its
      * rollout before the next. Without this, all racks restart at the same time. Put the whole stack into one Application,
@@ -154,6 +165,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
      */
     public CassandraStack syncWaves() {
         return record(CassandraOptions.SYNC_WAVES, true);
+    }
+
+    /** Undoes {@link #syncWaves}. */
+    public CassandraStack withoutSyncWaves() {
+        return unset(CassandraOptions.SYNC_WAVES);
     }
 
     /**
@@ -166,6 +182,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
         @Nullable String[] arguments = arguments(seeds);
         boolean complete = !Arrays.asList(arguments).contains(null);
         return record(CassandraOptions.EXTERNAL_SEEDS, complete ? List.of(seeds) : null, (Object[]) arguments);
+    }
+
+    /** Undoes {@link #externalSeeds}. */
+    public CassandraStack withoutExternalSeeds() {
+        return unset(CassandraOptions.EXTERNAL_SEEDS);
     }
 
     /** Sets {@code num_tokens}, the number of token ranges (vnodes) per pod. Default: 16. */
@@ -181,6 +202,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
      */
     public CassandraStack heap(String size) {
         return set(CassandraOptions.HEAP, size);
+    }
+
+    /** Undoes {@link #heap}, so that the heap follows the memory again. */
+    public CassandraStack withoutHeap() {
+        return unset(CassandraOptions.HEAP);
     }
 
     /**
@@ -209,9 +235,19 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
         return put(CassandraOptions.CONFIG, entry(key, value), key, value);
     }
 
+    /** Removes a setting that {@link #config} added. */
+    public CassandraStack withoutConfig(String key) {
+        return unset(CassandraOptions.CONFIG, key, "withoutConfig");
+    }
+
     /** Adds a JVM option, such as {@code -Dcassandra.ring_delay_ms=60000}. */
     public CassandraStack jvmOption(String option) {
-        return put(CassandraOptions.JVM_OPTION, option, option);
+        return put(JvmOptions.OPTION, option, option);
+    }
+
+    /** Removes an option that {@link #jvmOption} added. */
+    public CassandraStack withoutJvmOption(String option) {
+        return unset(JvmOptions.OPTION, option, "withoutJvmOption");
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
@@ -201,7 +202,7 @@ final class CassandraValidator extends ChecksBase {
         for (Setting<KeyValue> setting : settings.options().given(CassandraOptions.CONFIG)) {
             config(setting, setting.get());
         }
-        for (Setting<String> setting : settings.options().given(CassandraOptions.JVM_OPTION)) {
+        for (Setting<String> setting : settings.options().given(JvmOptions.OPTION)) {
             jvmOption(setting, setting.get());
         }
     }

@@ -78,6 +78,11 @@ public final class CustomStack extends ProcessBase<CustomStack> {
         return setCommand(CustomOptions.BEFORE_STOP, command);
     }
 
+    /** Undoes {@link #beforeStop}. */
+    public CustomStack withoutBeforeStop() {
+        return unset(CustomOptions.BEFORE_STOP);
+    }
+
     @Override
     protected CustomStack copy(Options options) {
         return new CustomStack(options, system, role, checks);

@@ -57,7 +57,7 @@ final class ElasticsearchConfig {
         COMPUTED_PREFIXES.put("xpack.security.transport.ssl.", security);
         COMPUTED_PREFIXES.put("xpack.security.http.ssl.", security);
 
-        COMPUTED_VARIABLES.put("ES_JAVA_OPTS", "call .heap(size), .memory(size) or .jvmOptions(options)");
+        COMPUTED_VARIABLES.put("ES_JAVA_OPTS", "call .heap(size), .memory(size) or .jvmOption(option)");
         COMPUTED_VARIABLES.put(
                 "ES_PATH_CONF", "the certificates and the keystore are mounted in the default directory");
         COMPUTED_VARIABLES.put("ELASTIC_PASSWORD", "call .adminPassword(secret, key)");

@@ -18,12 +18,14 @@ import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -284,7 +286,9 @@ final class ElasticsearchPlanner {
         String more = settings.options().find(ElasticsearchOptions.JVM_OPTIONS);
         String options =
                 set.heap() + " " + ElasticsearchImage.GC_LOG + " " + Storage.Scratch.NO_HEAP_DUMP + backup.jvmOptions();
-        env.add(Env.of("ES_JAVA_OPTS", more == null ? options : options + " " + more));
+        StringJoiner all = new StringJoiner(" ").add(more == null ? options : options + " " + more);
+        settings.options().values(JvmOptions.OPTION).forEach(all::add);
+        env.add(Env.of("ES_JAVA_OPTS", all.toString()));
         for (Map.Entry<String, String> line : config().entrySet()) {
             env.add(Env.of(line.getKey(), line.getValue()));
         }

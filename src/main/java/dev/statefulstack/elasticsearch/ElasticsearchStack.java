@@ -22,6 +22,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.ServerBase;
@@ -105,7 +106,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     /** Disables TLS and authentication. Overrides {@link #tls}, {@link #certificateFrom} and {@link #adminPassword}. */
     @Override
     public ElasticsearchStack insecure() {
-        return super.insecure().withoutTlsAndPassword();
+        return super.insecure().withoutTls().withoutAdminPassword();
     }
 
     /**
@@ -118,7 +119,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return adminPassword("adminPassword", secret, key, OF_PASSWORD);
     }
 
-    /** The older name of {@link #adminPassword}. */
+    /** @deprecated use {@link #adminPassword}, which generates the same manifests */
+    @Deprecated
     public ElasticsearchStack password(String secret, String key) {
         return adminPassword("password", secret, key, OF_PASSWORD);
     }
@@ -134,6 +136,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
                 Env.SecretKey.of(secret, key, "the password of remote_monitoring_user"),
                 secret,
                 key);
+    }
+
+    /** Undoes {@link #monitoringPassword}. */
+    public ElasticsearchStack withoutMonitoringPassword() {
+        return unset(ElasticsearchOptions.MONITORING_PASSWORD);
     }
 
     // ---- bootstrapping and migration
@@ -202,6 +209,15 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return set(ElasticsearchOptions.MASTERS, masters);
     }
 
+    /** Undoes {@link #dedicatedMasters}, the masters' sizes and {@link #dataRoles}. */
+    public ElasticsearchStack withoutDedicatedMasters() {
+        return unset(ElasticsearchOptions.MASTERS)
+                .unset(ElasticsearchOptions.MASTER_MEMORY)
+                .unset(ElasticsearchOptions.MASTER_CPU)
+                .unset(ElasticsearchOptions.MASTER_STORAGE)
+                .unset(ElasticsearchOptions.DATA_ROLES);
+    }
+
     /** Sets the memory of each dedicated master. Default: {@code 2Gi}; half of it is heap. */
     public ElasticsearchStack masterMemory(String memory) {
         return set(ElasticsearchOptions.MASTER_MEMORY, memory);
@@ -247,6 +263,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return record(ElasticsearchOptions.DATA_ROLES, usable ? List.copyOf(given) : null, given.toArray());
     }
 
+    /** Undoes {@link #dataRoles}. */
+    public ElasticsearchStack withoutDataRoles() {
+        return unset(ElasticsearchOptions.DATA_ROLES);
+    }
+
     // ---- the server
 
     /**
@@ -259,11 +280,26 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return set(ElasticsearchOptions.HEAP, size);
     }
 
+    /** Undoes {@link #heap}, so that the heap follows the memory again. */
+    public ElasticsearchStack withoutHeap() {
+        return unset(ElasticsearchOptions.HEAP);
+    }
+
     /**
-     * Sets extra JVM options, appended after the heap size. Default: none; the image's {@code jvm.options} still applies.
-     *
-     * @param options as in {@code ES_JAVA_OPTS}, such as {@code -Des.networkaddress.cache.ttl=10}
+     * Adds one option to the servers' JVM, such as {@code -Des.networkaddress.cache.ttl=10}. It follows the generated options.
+     * Calls add up.
      */
+    public ElasticsearchStack jvmOption(String option) {
+        return put(JvmOptions.OPTION, option, option);
+    }
+
+    /** Removes an option that {@link #jvmOption} added. */
+    public ElasticsearchStack withoutJvmOption(String option) {
+        return unset(JvmOptions.OPTION, option, "withoutJvmOption");
+    }
+
+    /** @deprecated call {@link #jvmOption} for each option, which generates the same manifests. A second call of this method replaces the first */
+    @Deprecated
     public ElasticsearchStack jvmOptions(String options) {
         return set(ElasticsearchOptions.JVM_OPTIONS, options);
     }
@@ -285,6 +321,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      */
     public ElasticsearchStack config(String key, String value) {
         return put(ElasticsearchOptions.CONFIG, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #config} added. */
+    public ElasticsearchStack withoutConfig(String key) {
+        return unset(ElasticsearchOptions.CONFIG, key, "withoutConfig");
     }
 
     /**
@@ -456,6 +497,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected void check(Settings settings, Report report) {
+        JvmOptions.check(settings, report, "call .heap(size) or .memory(size)");
         new ElasticsearchValidator(settings, report).run();
     }
 

@@ -26,7 +26,7 @@ final class SettingsCheck implements ManifestCheck {
                     "es-java-opts-ignored",
                     "the image reads ES_JAVA_OPTS only, and warns about others",
                     "elastic/elasticsearch distribution/src/bin/elasticsearch-env")
-            .fixInJava("call .jvmOptions(options)");
+            .fixInJava("call .jvmOption(option)");
     private static final Rule PASSWORD_FILE = Rule.warning(
                     "es-password-file-with-fsgroup",
                     "fsGroup changes the mode of the file to 0440, and the entrypoint accepts only 400 and 600",

@@ -3,6 +3,7 @@ package dev.statefulstack.etcd;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 
@@ -20,15 +21,22 @@ final class EtcdSecurityValidator extends ChecksBase {
                     "call .secure(), or remove the call");
         }
         for (Setting<Env> setting : settings.envSettings()) {
-            switch (setting.get().name()) {
-                case "ETCD_CLIENT_CERT_AUTH", "ETCD_TRUSTED_CA_FILE" ->
-                    refuseInSecureStack(setting, "requires client certificates, which logins and etcdctl do not have");
-                case "ETCD_LISTEN_CLIENT_HTTP_URLS" -> refuseInSecureStack(setting, "opens another client port");
-                case "ETCD_ENABLE_V2" ->
-                    refuseInSecureStack(setting, "enables the v2 API, to which the permissions do not apply");
-                case "ETCD_CONFIG_FILE" -> refuseInSecureStack(setting, "makes etcd ignore the flags for TLS");
-                default -> {}
-            }
+            checkSetting(setting, setting.get().name());
+        }
+        for (Setting<KeyValue> setting : settings.options().given(EtcdConfig.OPTION)) {
+            checkSetting(setting, Etcd.variable("--" + setting.get().key()));
+        }
+    }
+
+    private void checkSetting(Setting<?> setting, String variable) {
+        switch (variable) {
+            case "ETCD_CLIENT_CERT_AUTH", "ETCD_TRUSTED_CA_FILE" ->
+                refuseInSecureStack(setting, "requires client certificates, which logins and etcdctl do not have");
+            case "ETCD_LISTEN_CLIENT_HTTP_URLS" -> refuseInSecureStack(setting, "opens another client port");
+            case "ETCD_ENABLE_V2" ->
+                refuseInSecureStack(setting, "enables the v2 API, to which the permissions do not apply");
+            case "ETCD_CONFIG_FILE" -> refuseInSecureStack(setting, "makes etcd ignore the flags for TLS");
+            default -> {}
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
+import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupMethod;
@@ -15,14 +16,11 @@ import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
-import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -78,6 +76,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         return set(QUOTA_SIZE, size);
     }
 
+    /** Undoes {@link #quota}, so that the quota follows the volume again. */
+    public EtcdStack withoutQuota() {
+        return unset(QUOTA_SIZE);
+    }
+
     /**
      * Sets the auto-compaction retention: how long etcd keeps old revisions of keys. Without compaction they would fill the
      * database. Default: {@code 1h}.
@@ -86,6 +89,19 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
      */
     public EtcdStack history(String time) {
         return set(HISTORY, time);
+    }
+
+    /**
+     * Sets a flag of the server by its name without the leading dashes, such as {@code max-request-bytes}, or replaces its value.
+     * Changing it restarts the members. URLs, directories and certificates are computed, and cannot be set.
+     */
+    public EtcdStack config(String key, String value) {
+        return put(EtcdConfig.OPTION, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #config} added. */
+    public EtcdStack withoutConfig(String key) {
+        return unset(EtcdConfig.OPTION, key, "withoutConfig");
     }
 
     /**
@@ -167,6 +183,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     protected void check(Settings settings, Report report) {
         super.check(settings, report);
         new EtcdSecurityValidator(settings, report).run();
+        new EtcdConfigValidator(settings, report).run();
         Setting<String> history = settings.options().setting(HISTORY);
         if (history != null && history.value() != null && !history.value().matches("[0-9]{1,6}[smh]?")) {
             report.add(settings.finding(
@@ -195,6 +212,13 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                     "the quota is " + text + " and the volume " + settings.storageSize(),
                     "use at most half of the volume, or raise .storage(size)"));
         }
+    }
+
+    @Override
+    protected List<Rule> rules() {
+        List<Rule> rules = new ArrayList<>(super.rules());
+        rules.addAll(Rule.in(EtcdConfigValidator.class, SettingRules.class));
+        return rules;
     }
 
     private static long quota(Settings settings) {
@@ -244,7 +268,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                 .startup(Probe.http("etcd-metrics", "/readyz").failures(90))
                 .readiness(Probe.http("etcd-metrics", "/readyz"))
                 .liveness(Probe.http("etcd-metrics", "/livez").failures(6));
-        List<String> flags = new ArrayList<>(corruptionChecks(settings));
+        List<String> flags = new ArrayList<>(EtcdConfig.flags(settings));
         flags.addAll(EtcdSecurity.flags(settings));
         for (String flag : flags) {
             member = member.arg(flag);
@@ -255,43 +279,6 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     @Override
     protected Plan complete(Plan members, Settings settings) {
         return EtcdSecurity.addTo(members, settings.security());
-    }
-
-    /**
-     * Each member compares its hash with its peers' at startup, and the leader compares all periodically. etcd exits on an unknown
-     * flag and on an option that is set twice, so the flags are omitted if the version is unknown or the user set the variable.
-     * Source: etcd-io/etcd server/embed/config.go.
-     */
-    private static List<String> corruptionChecks(Settings settings) {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
-        if (version == null) {
-            return List.of();
-        }
-        boolean hasFeatureGates = version.isAtLeast(Version.of(3, 6, 0));
-        List<String> flags = new ArrayList<>();
-        if (!hasVariable(settings, "ETCD_FEATURE_GATES")
-                && !hasVariable(settings, "ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK")) {
-            flags.add(
-                    hasFeatureGates
-                            ? "--feature-gates=InitialCorruptCheck=true"
-                            : "--experimental-initial-corrupt-check=true");
-        }
-        if (!hasVariable(settings, "ETCD_CORRUPT_CHECK_TIME")
-                && !hasVariable(settings, "ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME")) {
-            flags.add(hasFeatureGates ? "--corrupt-check-time=10m" : "--experimental-corrupt-check-time=10m");
-        }
-        return flags;
-    }
-
-    private static boolean hasVariable(Settings settings, String name) {
-        for (Setting<Env> setting : settings.envSettings()) {
-            Env variable = setting.value();
-            if (variable != null && variable.name().equals(name)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

@@ -54,7 +54,7 @@ final class KafkaConfig {
 
         COMPUTED_VARIABLES.put("CLUSTER_ID", "call .clusterId(id)");
         COMPUTED_VARIABLES.put("KAFKA_HEAP_OPTS", "call .heap(size) or .memory(size)");
-        COMPUTED_VARIABLES.put(PERFORMANCE_OPTIONS, "call .env(\"KAFKA_OPTS\", flags), whose flags take precedence");
+        COMPUTED_VARIABLES.put(PERFORMANCE_OPTIONS, "call .jvmOption(option), which takes precedence");
     }
 
     private KafkaConfig() {}

@@ -4,6 +4,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.PeerExpression;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 import java.util.LinkedHashMap;
@@ -230,6 +231,7 @@ final class KafkaEnvironment {
             all.add(nodes.metrics().flag());
         }
         settings.options().values(KafkaOptions.ARGUMENTS).forEach(all::add);
+        settings.options().values(JvmOptions.OPTION).forEach(all::add);
         return all.toString();
     }
 

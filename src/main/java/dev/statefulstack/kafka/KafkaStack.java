@@ -20,6 +20,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
@@ -120,6 +121,23 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
         return set(KafkaOptions.HEAP, size);
     }
 
+    /** Undoes {@link #heap}, so that the heap follows the memory again. */
+    public KafkaStack withoutHeap() {
+        return unset(KafkaOptions.HEAP);
+    }
+
+    /**
+     * Adds one option to the servers' JVM, such as {@code -XX:MaxGCPauseMillis=50}. It follows the generated options. Calls add up.
+     */
+    public KafkaStack jvmOption(String option) {
+        return put(JvmOptions.OPTION, option, option);
+    }
+
+    /** Removes an option that {@link #jvmOption} added. */
+    public KafkaStack withoutJvmOption(String option) {
+        return unset(JvmOptions.OPTION, option, "withoutJvmOption");
+    }
+
     /**
      * Sets the KRaft cluster id. Default: derived from namespace and name, so it is the same in every Kubernetes cluster.
      * Never change it: a Kafka node does not start if its volume has a different id.
@@ -182,7 +200,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     /**
      * Scales out a combined-mode cluster with broker-only nodes, in a StatefulSet {@code <name>-broker} with node ids from
      * 100. Unlike the number of controllers, their number can change after the first apply. Running pods do not restart,
-     * unless the stack had only one. Kafka assigns only new partitions to the new brokers, so reassign existing partitions afterwards.
+     * unless the stack had only one. {@code apply} then reassigns partitions to the new brokers.
      *
      * <p>The default replication factor is still derived from {@link #replicas}.
      */
@@ -190,7 +208,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
         return count == 0 ? withoutMoreBrokers() : set(KafkaOptions.MORE_BROKERS, count);
     }
 
-    /** Undoes {@link #moreBrokers}. First reassign all partitions away from these brokers. */
+    /** Undoes {@link #moreBrokers}. {@code apply} first moves their partitions to the other brokers. */
     public KafkaStack withoutMoreBrokers() {
         return unset(KafkaOptions.MORE_BROKERS);
     }
@@ -211,7 +229,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     /**
-     * Exposes the brokers to clients outside the Kubernetes cluster, through load balancers or node ports. The listener
+     * Exposes the brokers to clients outside the Kubernetes cluster, through load balancers, node ports or a Gateway. The listener
      * {@code EXTERNAL} has the same TLS and authentication as {@code CLIENT}. Default: no external access.
      */
     public KafkaStack external(ExternalAccess access) {
@@ -320,6 +338,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
         return record(KafkaOptions.CLIENT_CERTIFICATES, true);
     }
 
+    /** Undoes {@link #clientCertificates}. */
+    public KafkaStack withoutClientCertificates() {
+        return unset(KafkaOptions.CLIENT_CERTIFICATES);
+    }
+
     /**
      * Enables mutual TLS (mTLS) between brokers, on the listener {@code INTERNAL}. Traffic between controllers and from
      * brokers to controllers stays unencrypted; the NetworkPolicy admits only the stack's pods to that port.
@@ -361,8 +384,9 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     /**
      * Undoes {@link #clientTls}, {@link #clientCertificates}, {@link #internalTls} and {@link #certificateFrom}.
      */
+    @Override
     public KafkaStack withoutTls() {
-        return withoutCertificate().unset(KafkaOptions.CLIENT_CERTIFICATES).unset(KafkaOptions.INTERNAL_TLS);
+        return super.withoutTls().unset(KafkaOptions.CLIENT_CERTIFICATES).unset(KafkaOptions.INTERNAL_TLS);
     }
 
     /**
@@ -475,12 +499,19 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                 value);
     }
 
+    /** Removes a setting that {@link #topicConfig} added. */
+    public KafkaStack withoutTopicConfig(String topic, String key) {
+        return unsetMatching(
+                KafkaOptions.TOPIC_CONFIG,
+                config -> config.topic().equals(topic) && config.key().equals(key),
+                "withoutTopicConfig",
+                topic,
+                key);
+    }
+
     /** Undoes {@link #topic} and {@link #topicConfig} for one topic. An existing topic stays in Kafka, with its settings. */
     public KafkaStack withoutTopic(String name) {
-        // The first call gives the second something to remove, so that only a missing topic is reported.
-        return topicConfig(name, "", "")
-                .unset(KafkaOptions.TOPIC_CONFIG, name, "withoutTopic")
-                .unset(KafkaOptions.TOPIC, name, "withoutTopic");
+        return discard(KafkaOptions.TOPIC_CONFIG, name).unset(KafkaOptions.TOPIC, name, "withoutTopic");
     }
 
     /**
@@ -494,6 +525,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
         return quota(KafkaOptions.QUOTA, KafkaOptions.Quota.USERS, user, key, value);
     }
 
+    /** Removes a quota that {@link #userQuota} added. */
+    public KafkaStack withoutUserQuota(String user, String key) {
+        return withoutQuota("withoutUserQuota", KafkaOptions.Quota.USERS, user, key);
+    }
+
     /**
      * Like {@link #userQuota}, for the clients with this {@code client.id}. It needs no authentication, but clients choose their id.
      *
@@ -501,6 +537,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
      */
     public KafkaStack clientQuota(String clientId, String key, String value) {
         return quota(KafkaOptions.CLIENT_QUOTA, KafkaOptions.Quota.CLIENTS, clientId, key, value);
+    }
+
+    /** Removes a quota that {@link #clientQuota} added. */
+    public KafkaStack withoutClientQuota(String clientId, String key) {
+        return withoutQuota("withoutClientQuota", KafkaOptions.Quota.CLIENTS, clientId, key);
     }
 
     private KafkaStack quota(
@@ -512,6 +553,17 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
         KafkaOptions.Quota quota =
                 name == null || key == null || value == null ? null : new KafkaOptions.Quota(type, name, key, value);
         return add(option, quota, name, key, value);
+    }
+
+    private KafkaStack withoutQuota(String call, String type, String name, String key) {
+        return unsetMatching(
+                KafkaOptions.QUOTA,
+                quota -> quota.type().equals(type)
+                        && quota.name().equals(name)
+                        && quota.key().equals(key),
+                call,
+                name,
+                key);
     }
 
     private static List<@Nullable Object> arguments(@Nullable String secret, @Nullable String... users) {
@@ -687,6 +739,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     @Override
     protected void check(Settings settings, Report report) {
+        JvmOptions.check(settings, report, "call .heap(size) or .memory(size)");
         new KafkaValidator(settings, report).run();
     }
 

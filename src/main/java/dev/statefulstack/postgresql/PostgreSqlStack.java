@@ -99,6 +99,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
                 key);
     }
 
+    /** Removes the declaration of a {@link #database} and of its extensions. A running cluster keeps the data. */
+    public PostgreSqlStack withoutDatabase(String name) {
+        return discard(EXTENSION, name).unset(DATABASE, name, "withoutDatabase");
+    }
+
     /**
      * Reads the password of the superuser {@code postgres} from a Secret key. Default: the key {@code password} of the Secret named
      * after the stack.
@@ -108,7 +113,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         return adminPassword("adminPassword", secret, key, OF_SUPERUSER);
     }
 
-    /** The older name of {@link #adminPassword}. */
+    /** @deprecated use {@link #adminPassword}, which generates the same manifests */
+    @Deprecated
     public PostgreSqlStack superuserPassword(String secret, String key) {
         return adminPassword("superuserPassword", secret, key, OF_SUPERUSER);
     }
@@ -132,6 +138,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         return add(EXTENSION, database == null || name == null ? null : new Extension(database, name), database, name);
     }
 
+    /** Removes the declaration of an {@link #extension}. A running cluster does not drop it. */
+    public PostgreSqlStack withoutExtension(String database, String name) {
+        return unsetMatching(EXTENSION, new Extension(database, name)::equals, "withoutExtension", database, name);
+    }
+
     /**
      * Runs two PgBouncer pods in front of the primary, in transaction mode. Applications that use the stack then connect to the Service
      * {@code <name>-pooler}.
@@ -144,9 +155,19 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
                                 Pooler.name(name()), SecurePaths.PASSWORD, "the password of the pooler's user"));
     }
 
+    /** Undoes {@link #pooler} and {@link #poolerConfig}. */
+    public PostgreSqlStack withoutPooler() {
+        return unset(POOLER).unset(POOLER_PASSWORD).unset(POOLER_CONFIG);
+    }
+
     /** Sets the mode, a limit or a timeout in {@code pgbouncer.ini}, such as {@code default_pool_size}. It restarts only the pooler. */
     public PostgreSqlStack poolerConfig(String key, String value) {
         return put(POOLER_CONFIG, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #poolerConfig} added. */
+    public PostgreSqlStack withoutPoolerConfig(String key) {
+        return unset(POOLER_CONFIG, key, "withoutPoolerConfig");
     }
 
     /**
@@ -160,9 +181,19 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         return loadBalancer(host, ranges);
     }
 
+    /** Undoes {@link #external}. */
+    public PostgreSqlStack withoutExternal() {
+        return withoutLoadBalancer();
+    }
+
     /** Sets a {@code postgresql.conf} parameter, overriding a computed or earlier value. Write the value without quotes. */
     public PostgreSqlStack config(String key, String value) {
         return put(CONFIG, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #config} added. */
+    public PostgreSqlStack withoutConfig(String key) {
+        return unset(CONFIG, key, "withoutConfig");
     }
 
     /**
@@ -175,6 +206,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         return put(HBA, line, line);
     }
 
+    /** Removes a line that {@link #hba} added. */
+    public PostgreSqlStack withoutHba(String line) {
+        return unset(HBA, line, "withoutHba");
+    }
+
     /**
      * Enables synchronous replication: a commit returns only after a standby has flushed it to disk, and a failover promotes
      * only a standby that has every commit. Writes block while no standby is running. Default: asynchronous replication, where a
@@ -182,6 +218,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
      */
     public PostgreSqlStack synchronousReplication() {
         return record(SYNCHRONOUS_REPLICATION, true);
+    }
+
+    /** Undoes {@link #synchronousReplication}. */
+    public PostgreSqlStack withoutSynchronousReplication() {
+        return unset(SYNCHRONOUS_REPLICATION);
     }
 
     /** @deprecated use {@link #synchronousReplication()}, which generates the same manifests */
@@ -219,6 +260,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
      */
     public PostgreSqlStack leaderIn(ClientView etcd) {
         return set(ETCD, etcd);
+    }
+
+    /** Undoes {@link #leaderIn}. */
+    public PostgreSqlStack withoutLeaderIn() {
+        return unset(ETCD);
     }
 
     /**

@@ -126,6 +126,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .recordAdminPassword("admin", Env.SecretKey.of(secret, key, PASSWORD_DESCRIPTION), name, secret, key);
     }
 
+    /** Undoes {@link #admin}, so that the administrator has the default name and Secret. */
+    public RabbitMqStack withoutAdmin() {
+        return unset(ADMIN).withoutAdminPassword();
+    }
+
     /**
      * Imports definitions at every node start: virtual hosts, policies, exchanges and queues from a JSON string, and users
      * and permissions from a Secret. Both use the format of {@code rabbitmqctl export_definitions}. RabbitMQ then does not
@@ -140,6 +145,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         String text = json != null && json.startsWith("\uFEFF") ? json.substring(1) : json;
         return record(DEFINITIONS, text, text, secret, key)
                 .record(USERS, Env.SecretKey.of(secret, key, USERS_DESCRIPTION), text, secret, key);
+    }
+
+    /** Undoes {@link #definitions}. */
+    public RabbitMqStack withoutDefinitions() {
+        return unset(DEFINITIONS).unset(USERS);
     }
 
     /** Virtual hosts, policies, exchanges and queues each have a {@code name}. */
@@ -181,6 +191,12 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         return record(ALSO_WITHOUT_TLS, true);
     }
 
+    /** Undoes {@link #tls}, {@link #certificateFrom} and {@link #alsoWithoutTls}. */
+    @Override
+    public RabbitMqStack withoutTls() {
+        return super.withoutTls().unset(ALSO_WITHOUT_TLS);
+    }
+
     /**
      * Exposes AMQP and the plugins' protocols to these address ranges, through the LoadBalancer Service {@code <name>-external}. It adds
      * the host name to the certificate, and needs {@link #secure}.
@@ -190,6 +206,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      */
     public RabbitMqStack external(String host, String... ranges) {
         return loadBalancer(host, ranges);
+    }
+
+    /** Undoes {@link #external}. */
+    public RabbitMqStack withoutExternal() {
+        return withoutLoadBalancer();
     }
 
     @Override
@@ -206,9 +227,19 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         return put(PLUGIN, name, name);
     }
 
+    /** Removes a plugin that {@link #plugin} added. */
+    public RabbitMqStack withoutPlugin(String name) {
+        return unset(PLUGIN, name, "withoutPlugin");
+    }
+
     /** Sets a setting in {@code rabbitmq.conf}, or overrides a computed or earlier value. */
     public RabbitMqStack config(String key, String value) {
         return put(CONFIG, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #config} added. */
+    public RabbitMqStack withoutConfig(String key) {
+        return unset(CONFIG, key, "withoutConfig");
     }
 
     /**
@@ -307,6 +338,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     /** Like {@link #definitionsRestoredFrom}, and also starts the backup's shovels and federation links, which take messages from other brokers. */
     public RabbitMqStack definitionsAndLinksRestoredFrom(BackupSource source) {
         return restoredFrom("definitionsAndLinksRestoredFrom", source).record(RESTORES_LINKS, true, source);
+    }
+
+    @Override
+    public RabbitMqStack withoutRestore() {
+        return super.withoutRestore().unset(RESTORES_LINKS);
     }
 
     @Override

@@ -47,6 +47,16 @@ public abstract class ApplicationBase<S extends ApplicationBase<S>> extends Proc
         return unset(ApplicationOptions.WIRING).add(ApplicationOptions.USES, use, arguments.toArray());
     }
 
+    /** Removes the connection and the grants that {@link #uses} added for this server. */
+    public S withoutUses(ServerBase<?> server) {
+        return unset(ApplicationOptions.WIRING)
+                .unsetMatching(
+                        ApplicationOptions.USES,
+                        use -> server != null && use.isOfSameServer(use(server, List.of())),
+                        "withoutUses",
+                        server == null ? null : new Named(server.name()));
+    }
+
     private static Use use(ServerBase<?> server, List<Grant> grants) {
         boolean hasNamespace = server.options().explicit(CommonOptions.NAMESPACE) != null;
         return new Use(server.getClass(), hasNamespace ? server.namespace() : null, server.name(), grants);

@@ -5,7 +5,9 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.resources.ModelWalker;
+import dev.statefulstack.internal.model.resources.ResourceFactory;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.plan.Plan;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -54,14 +56,24 @@ final class Edits {
 
     void apply(List<HasMetadata> resources) {
         for (Setting<CommonOptions.Edit<?>> setting : settings.options().given(CommonOptions.EDIT)) {
-            apply(setting.get(), setting, resources);
+            CommonOptions.Edit<?> edit = setting.get();
+            if (!apply(edit, setting, resources) && !isRemovedForDevelopment(edit)) {
+                report.add(settings.finding(
+                        MATCHES_NOTHING,
+                        setting,
+                        "there is no " + edit.type().getSimpleName() + " '" + edit.name() + "'; the stack has "
+                                + list(resources),
+                        "edit one of these objects"));
+            }
         }
     }
 
     /** Applies the edits to a second instance of an object, without reporting their findings again. */
     <T extends HasMetadata> T replay(T resource) {
         Edits silent = new Edits(settings, new Report());
-        silent.apply(List.of(resource));
+        for (Setting<CommonOptions.Edit<?>> setting : settings.options().given(CommonOptions.EDIT)) {
+            silent.apply(setting.get(), setting, List.of(resource));
+        }
         return resource;
     }
 
@@ -88,7 +100,8 @@ final class Edits {
                 .at(lineOf(resource).toString()));
     }
 
-    private <T extends HasMetadata> void apply(
+    /** Returns whether the edit matched an object. */
+    private <T extends HasMetadata> boolean apply(
             CommonOptions.Edit<T> edit, Setting<CommonOptions.Edit<?>> setting, List<HasMetadata> resources) {
         boolean found = false;
         for (HasMetadata resource : resources) {
@@ -97,14 +110,18 @@ final class Edits {
                 change(resource, edit.type().cast(resource), edit.change(), setting);
             }
         }
-        if (!found) {
-            report.add(settings.finding(
-                    MATCHES_NOTHING,
-                    setting,
-                    "there is no " + edit.type().getSimpleName() + " '" + edit.name() + "'; the stack has "
-                            + list(resources),
-                    "edit one of these objects"));
-        }
+        return found;
+    }
+
+    /** Returns whether the stack had the edit's object before its development environment shrank it. */
+    private boolean isRemovedForDevelopment(CommonOptions.Edit<?> edit) {
+        StackBase<?> full = settings.options().find(CommonOptions.FULL_SIZE);
+        Plan plan = full == null
+                ? null
+                : Pipeline.of(full.unset(CommonOptions.EDIT)).computedPlan();
+        return plan != null
+                && ResourceFactory.build(plan).stream()
+                        .anyMatch(resource -> edit.type().isInstance(resource) && isCalled(resource, edit.name()));
     }
 
     /** A ConfigMap also matches its hashed name, which a program may have read from {@code resources()}. */

@@ -132,7 +132,7 @@ final class ExtraEnv {
                 setting,
                 name + (computed ? " is already generated" : " was set by an earlier call"),
                 computed
-                        ? "remove the call, and set the option that generates the variable instead"
+                        ? "remove the call, and set the option that generates the variable instead, such as .config(key, value)"
                         : "keep one of the calls; to replace the value of a base stack, call .withoutEnv(\"" + name
                                 + "\") first");
     }

@@ -27,6 +27,7 @@ public final class KnownRules {
                 StackBase.class,
                 OptionValidator.class,
                 RepeatedCalls.class,
+                JvmOptions.class,
                 ClientValidator.class,
                 IssuerValidator.class,
                 SecurityValidator.class,

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * @param ranges the clients' addresses in CIDR notation
  */
 record LoadBalancer(String host, List<String> ranges) {
-    static final Option<LoadBalancer> OPTION = Option.of("external");
+    static final Option<LoadBalancer> OPTION = Option.holding("external", "ranges", LoadBalancer::ranges);
 
     /**
      * Adds a copy of the stack's client Service. It keeps the clients' addresses: they share their ports with the pods of the cluster, so

@@ -326,7 +326,7 @@ final class OptionValidator extends ChecksBase {
             reportNoEffect(
                     name,
                     "no earlier call added '" + name.value() + "'",
-                    "check the name; generated variables cannot be removed");
+                    "check the name; generated values and those of the environment cannot be removed");
         }
     }
 

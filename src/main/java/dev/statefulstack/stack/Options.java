@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The options of one stack, with the calls that set them. Immutable: each change returns a copy. */
@@ -143,15 +146,16 @@ public final class Options {
     }
 
     <T> Options without(Option<T> option, @Nullable Object firstArgument) {
-        List<Setting<?>> kept = new ArrayList<>();
-        for (Setting<?> setting : all0(option)) {
-            if (!Objects.equals(setting.argument(0), firstArgument)) {
-                kept.add(setting);
-            }
-        }
-        List<Setting<?>> replaced = new ArrayList<>(replaced0(option));
-        replaced.removeIf(setting -> Objects.equals(setting.argument(0), firstArgument));
-        return with(option, kept, replaced);
+        return withoutCalls(option, setting -> Objects.equals(setting.argument(0), firstArgument));
+    }
+
+    /** Removes the calls that match, also from the replaced ones. */
+    <T> Options withoutCalls(Option<T> option, Predicate<Setting<T>> matches) {
+        List<Setting<T>> kept = new ArrayList<>(all(option));
+        kept.removeIf(matches);
+        List<Setting<T>> replaced = new ArrayList<>(replaced(option));
+        replaced.removeIf(matches);
+        return with(option, List.copyOf(kept), List.copyOf(replaced));
     }
 
     /** Removes all settings of the option, so that a default can apply again. */
@@ -212,6 +216,13 @@ public final class Options {
             values.add(setting.get());
         }
         return values;
+    }
+
+    /** Returns the keys and values of an option such as {@code config}, sorted by key. */
+    public Map<String, String> sorted(Option<KeyValue> option) {
+        Map<String, String> sorted = new TreeMap<>();
+        values(option).forEach(entry -> sorted.put(entry.key(), entry.value()));
+        return sorted;
     }
 
     List<Setting<?>> everything() {

@@ -58,6 +58,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return addPort(name, number, role, protocol, name, number, role, protocol);
     }
 
+    /** Removes a port that {@link #port} added. */
+    public S withoutPort(String name) {
+        return unset(ProcessOptions.PORT, name, "withoutPort");
+    }
+
     /** Keeps a port with the same name but another protocol, so that a finding reports the duplicate name. */
     private S addPort(
             @Nullable String name,
@@ -82,6 +87,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return setCommand(ProcessOptions.COMMAND, program);
     }
 
+    /** Undoes {@link #command}. */
+    public S withoutCommand() {
+        return unset(ProcessOptions.COMMAND);
+    }
+
     /** Appends an argument to the container's {@code args}, which replace the image's. It can reference <code>$(POD_NAME)</code>. */
     public S arg(String text) {
         return add(ProcessOptions.ARGUMENT, text == null ? null : new ProcessOptions.Argument(text, null), text);
@@ -100,6 +110,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
                 peers);
     }
 
+    /** Removes an argument that {@link #arg} added. */
+    public S withoutArg(String text) {
+        return unset(ProcessOptions.ARGUMENT, text, "withoutArg");
+    }
+
     /**
      * Adds an init container that uses the stack's image, environment variables and volumes. Init containers run to completion on each pod
      * start, in call order.
@@ -113,6 +128,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     /** Adds an {@linkplain #beforeStart(String, String...) init container} that uses another image. */
     public S beforeStartWith(String name, String image, String... command) {
         return step(ProcessOptions.BEFORE_START.called("beforeStartWith"), name, image, command, name, image);
+    }
+
+    /** Removes an init container that {@link #beforeStart} added. */
+    public S withoutBeforeStart(String name) {
+        return unset(ProcessOptions.BEFORE_START, name, "withoutBeforeStart");
     }
 
     /**
@@ -132,6 +152,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     /** Adds a {@linkplain #job(String, String...) Job} that uses another image. */
     public S jobWith(String name, String image, String... command) {
         return step(ProcessOptions.JOB.called("jobWith"), name, image, command, name, image);
+    }
+
+    /** Removes a Job that {@link #job} added. */
+    public S withoutJob(String name) {
+        return unset(ProcessOptions.JOB, name, "withoutJob");
     }
 
     /** @deprecated Use {@link #job}, which generates the same Job. Despite this name, the Job runs again when its template changes. */
@@ -187,6 +212,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return put(ProcessOptions.FILE, complete ? new ProcessOptions.File(path, text, peers) : null, path, text);
     }
 
+    /** Removes a file that {@link #file} added. */
+    public S withoutFile(String path) {
+        return unset(ProcessOptions.FILE, path, "withoutFile");
+    }
+
     /**
      * Mounts a Secret key as a file that only the container's user can read, as MongoDB's key file and Erlang's cookie require. The image
      * must contain the {@code install} program, which copies the file at pod start. Pods read a changed Secret at their next start.
@@ -237,6 +267,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
                 secret);
     }
 
+    /** Removes a mount that {@link #secretFile} added. It also undoes {@link #secretFolder}. */
+    public S withoutSecretFile(String path) {
+        return unset(ProcessOptions.SECRET_FILE, path, "withoutSecretFile");
+    }
+
     /** Mounts a writable {@code emptyDir} volume of at most 1Gi. Its content is deleted with the pod. */
     public S scratch(String path) {
         return put(ProcessOptions.SCRATCH, path == null ? null : new ProcessOptions.Scratch(path, "1Gi"), path);
@@ -255,12 +290,22 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
                 size);
     }
 
+    /** Removes a volume that {@link #scratch} added. */
+    public S withoutScratch(String path) {
+        return unset(ProcessOptions.SCRATCH, path, "withoutScratch");
+    }
+
     /**
      * Makes the root file system read-only. Volumes and {@linkplain #scratch(String) scratch directories} stay writable. Default:
      * writable.
      */
     public S readOnlyRoot() {
         return record(ProcessOptions.READ_ONLY_ROOT, true);
+    }
+
+    /** Undoes {@link #readOnlyRoot}. */
+    public S withoutReadOnlyRoot() {
+        return unset(ProcessOptions.READ_ONLY_ROOT);
     }
 
     /**
@@ -277,6 +322,11 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return set(ProcessOptions.STARTUP, probe);
     }
 
+    /** Undoes {@link #startup}. */
+    public S withoutStartup() {
+        return unset(ProcessOptions.STARTUP);
+    }
+
     /**
      * Sets the readiness probe. A pod must be ready to receive client traffic, and for a rolling update to continue. Default: a TCP check
      * of the first client port.
@@ -285,12 +335,22 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return set(ProcessOptions.READINESS, probe);
     }
 
+    /** Undoes {@link #readiness}. */
+    public S withoutReadiness() {
+        return unset(ProcessOptions.READINESS);
+    }
+
     /**
      * Sets the liveness probe, which restarts the container when it fails. Default: none. It must not depend on other pods, or their
      * failure would restart the healthy ones.
      */
     public S liveness(Probe probe) {
         return set(ProcessOptions.LIVENESS, probe);
+    }
+
+    /** Undoes {@link #liveness}. */
+    public S withoutLiveness() {
+        return unset(ProcessOptions.LIVENESS);
     }
 
     /** Sets the termination grace period: the seconds that the container has to stop before it is killed. */

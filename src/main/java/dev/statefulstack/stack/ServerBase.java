@@ -149,6 +149,16 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
         return set(CommonOptions.ISSUER, issuer);
     }
 
+    /** Undoes {@link #certificateFrom}. */
+    public S withoutCertificateFrom() {
+        return unset(CommonOptions.ISSUER);
+    }
+
+    /** Undoes {@link #tls} and {@link #certificateFrom}. A secure stack keeps TLS, with its default Secret. */
+    public S withoutTls() {
+        return unset(CommonOptions.TLS).unset(CommonOptions.ISSUER);
+    }
+
     /**
      * Returns the DNS names that the certificate of {@link #tls} must cover. The certificate stays valid when you scale the stack.
      *
@@ -180,11 +190,21 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
                 arguments.toArray());
     }
 
+    /** Undoes {@link #loadBalancer}. */
+    protected final S withoutLoadBalancer() {
+        return unset(LoadBalancer.OPTION);
+    }
+
     // ---- authentication
 
     /** Reads the administrator's password from this key of a Secret. Default with {@link #secure}: {@code password} in {@code <name>-admin}. */
     public S adminPassword(String secret, String key) {
         return adminPassword("adminPassword", secret, key, "the administrator's password");
+    }
+
+    /** Undoes {@link #adminPassword}. */
+    public S withoutAdminPassword() {
+        return unset(CommonOptions.ADMIN_PASSWORD);
     }
 
     /**
@@ -216,6 +236,11 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
         return add(CommonOptions.LOGIN, login, arguments.toArray());
     }
 
+    /** Removes a login and the grants that {@link #login} added. */
+    public S withoutLogin(String name) {
+        return unset(CommonOptions.LOGIN, name, "withoutLogin");
+    }
+
     /** Declares that the servers need no authentication, which silences the info about it. The manifests do not change. */
     public S insecure() {
         return record(CommonOptions.INSECURE, true);
@@ -228,6 +253,11 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
         return record(CommonOptions.BACKUP.called("withoutBackup"), Optional.empty());
     }
 
+    /** Undoes {@code restoredFrom} and its variants, so that a new cluster starts empty. */
+    public S withoutRestore() {
+        return unset(CommonOptions.RESTORE);
+    }
+
     /** Records a backup under the system's name of the option. */
     protected final S backup(String method, @Nullable Backup store) {
         return record(CommonOptions.BACKUP.called(method), CommonOptions.backup(store), store);
@@ -236,16 +266,6 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
     /** Records a restore under the system's name of the option. */
     protected final S restoredFrom(String method, @Nullable BackupSource source) {
         return record(CommonOptions.RESTORE.called(method), RestoreSettings.of(source), source);
-    }
-
-    /** Reverts {@link #tls}, {@link #certificateFrom} and {@link #adminPassword}. */
-    protected final S withoutTlsAndPassword() {
-        return withoutCertificate().unset(CommonOptions.ADMIN_PASSWORD);
-    }
-
-    /** Reverts {@link #tls} and {@link #certificateFrom}. */
-    protected final S withoutCertificate() {
-        return unset(CommonOptions.TLS).unset(CommonOptions.ISSUER);
     }
 
     /** Reverts {@link #insecure}. */

@@ -25,9 +25,11 @@ import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -303,9 +305,19 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return put(CommonOptions.LABEL, entry(key, value), key, value);
     }
 
+    /** Removes a label that {@link #label} added. */
+    public S withoutLabel(String key) {
+        return unset(CommonOptions.LABEL, key, "withoutLabel");
+    }
+
     /** Adds an annotation to all objects but not to the pods, or replaces its value. */
     public S annotation(String key, String value) {
         return put(CommonOptions.ANNOTATION, entry(key, value), key, value);
+    }
+
+    /** Removes an annotation that {@link #annotation} added. */
+    public S withoutAnnotation(String key) {
+        return unset(CommonOptions.ANNOTATION, key, "withoutAnnotation");
     }
 
     /** Adds an annotation to the pods, or replaces its value. Changing it restarts the pods. */
@@ -313,10 +325,20 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return put(CommonOptions.POD_ANNOTATION, entry(key, value), key, value);
     }
 
+    /** Removes an annotation that {@link #podAnnotation} added. */
+    public S withoutPodAnnotation(String key) {
+        return unset(CommonOptions.POD_ANNOTATION, key, "withoutPodAnnotation");
+    }
+
     // ---- scheduling
     /** Sets the ServiceAccount of the pods. Its token is mounted only for PostgreSQL. */
     public S serviceAccount(String name) {
         return set(CommonOptions.SERVICE_ACCOUNT, name);
+    }
+
+    /** Undoes {@link #serviceAccount}. */
+    public S withoutServiceAccount() {
+        return unset(CommonOptions.SERVICE_ACCOUNT);
     }
 
     /** Schedules the pods only on Kubernetes nodes with this label. Call it once for each label. */
@@ -348,6 +370,11 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 effect);
     }
 
+    /** Removes the tolerations of this key that {@link #toleration} added. */
+    public S withoutToleration(String key) {
+        return unset(CommonOptions.TOLERATION, key, "withoutToleration");
+    }
+
     /** Spreads the pods evenly across zones if possible. This is the default, and reverts {@link #requireZoneSpread}. */
     public S preferZoneSpread() {
         return record(CommonOptions.ZONES, Placement.ZoneSpread.PREFERRED);
@@ -366,9 +393,19 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return put(CommonOptions.PULL_SECRET, secret, secret);
     }
 
+    /** Removes a Secret that {@link #pullSecret} added. */
+    public S withoutPullSecret(String secret) {
+        return unset(CommonOptions.PULL_SECRET, secret, "withoutPullSecret");
+    }
+
     /** Sets the PriorityClass of the pods. */
     public S priorityClass(String name) {
         return set(CommonOptions.PRIORITY_CLASS, name);
+    }
+
+    /** Undoes {@link #priorityClass}. */
+    public S withoutPriorityClass() {
+        return unset(CommonOptions.PRIORITY_CLASS);
     }
 
     // ---- network policy, monitoring and disruption budget
@@ -422,6 +459,15 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
+     * Removes all clients in this namespace that {@link #clientsFrom} added. If none is left, all pods can connect again, unless
+     * the stack is secure.
+     */
+    public S withoutClientsFrom(String namespace) {
+        return unsetMatching(
+                CommonOptions.CLIENTS, client -> client.namespace().equals(namespace), "withoutClientsFrom", namespace);
+    }
+
+    /**
      * Adds metrics, alerts and a Grafana dashboard. Only this Prometheus can scrape the metrics. Default: no monitoring.
      *
      * @param prometheus such as {@code Prometheus.operator("release", "kube-prometheus-stack")}
@@ -449,7 +495,8 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /**
      * Modifies one generated object with fabric8's setters: the escape hatch for fields that have no option. Edits run in call order,
-     * before the manifests are validated. An edit that matches no object is an error.
+     * before the manifests are validated. An edit that matches no object is an error, unless
+     * {@link Environment#development()} removed the object.
      *
      * <pre>{@code
      * stack.edit(StatefulSet.class, "kafka", set -> set.getSpec().setRevisionHistoryLimit(3))
@@ -465,6 +512,16 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return add(CommonOptions.EDIT, edit, type, name, change);
     }
 
+    /** Removes all changes that {@link #edit} made to this object. */
+    public S withoutEdit(Class<? extends HasMetadata> type, String name) {
+        return unsetMatching(
+                CommonOptions.EDIT,
+                edit -> edit.type().equals(type) && edit.name().equals(name),
+                "withoutEdit",
+                type,
+                name);
+    }
+
     /**
      * Writes a copy of one of this stack's ConfigMaps under a fixed name, without the content hash, for consumers outside the stack.
      *
@@ -477,6 +534,11 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return put(CommonOptions.KEEP_CONFIG_MAP, name, name);
     }
 
+    /** Removes a copy that {@link #keepConfigMap} added. */
+    public S withoutKeepConfigMap(String name) {
+        return unset(CommonOptions.KEEP_CONFIG_MAP, name, "withoutKeepConfigMap");
+    }
+
     /**
      * Suppresses the findings of one rule for this stack. The reason is recorded in the annotation
      * {@code statefulstack.dev/allow.<rule-id>} of its objects.
@@ -486,6 +548,11 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      */
     public S allow(String ruleId, String reason) {
         return put(CommonOptions.ALLOW, entry(ruleId, reason), ruleId, reason);
+    }
+
+    /** Removes an exception that {@link #allow} added. */
+    public S withoutAllow(String ruleId) {
+        return unset(CommonOptions.ALLOW, ruleId, "withoutAllow");
     }
 
     // ---- outputs
@@ -644,10 +711,28 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Removes the value with this first argument. If there is none, a finding quotes the call. */
     protected final <T> S unset(Option<T> option, @Nullable String firstArgument, String call) {
-        Options without = options.without(option, firstArgument);
-        return without.all(option).size() < options.all(option).size()
-                ? copy(without)
-                : add(CommonOptions.NOTHING_TO_REMOVE.called(call), firstArgument, firstArgument);
+        return removed(option, options.without(option, firstArgument), call, firstArgument);
+    }
+
+    /** Removes the values that match. If there is none, a finding quotes the call with these arguments. */
+    protected final <T> S unsetMatching(
+            Option<T> option, Predicate<T> matches, String call, @Nullable Object... arguments) {
+        Options without =
+                options.withoutCalls(option, setting -> setting.value() != null && matches.test(setting.get()));
+        return removed(option, without, call, arguments);
+    }
+
+    /** Removes the values with this first argument, if there are any. */
+    protected final S discard(Option<?> option, @Nullable String firstArgument) {
+        return copy(options.without(option, firstArgument));
+    }
+
+    private S removed(Option<?> option, Options without, String call, @Nullable Object... arguments) {
+        if (without.all(option).size() < options.all(option).size()) {
+            return copy(without);
+        }
+        String name = Arrays.asList(arguments).contains(null) ? null : String.valueOf(arguments[arguments.length - 1]);
+        return add(CommonOptions.NOTHING_TO_REMOVE.called(call), name, arguments);
     }
 
     /** Appends a value to a repeatable option. */

@@ -10,4 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param system the class of the server's stack
  * @param namespace null if the server had none yet, which means the application's
  */
-record Use(Class<?> system, @Nullable String namespace, String name, List<Grant> grants) {}
+record Use(Class<?> system, @Nullable String namespace, String name, List<Grant> grants) {
+
+    /** Returns whether both can mean one server. A missing namespace matches any. */
+    boolean isOfSameServer(Use other) {
+        return system.equals(other.system)
+                && name.equals(other.name)
+                && (namespace == null || other.namespace == null || namespace.equals(other.namespace));
+    }
+}

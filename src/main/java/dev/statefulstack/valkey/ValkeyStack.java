@@ -107,7 +107,8 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         return adminPassword("adminPassword", secret, key, OF_PASSWORD);
     }
 
-    /** The older name of {@link #adminPassword}. */
+    /** @deprecated use {@link #adminPassword}, which generates the same manifests */
+    @Deprecated
     public ValkeyStack password(String secret, String key) {
         return adminPassword("password", secret, key, OF_PASSWORD);
     }
@@ -152,6 +153,11 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         return set(PROXY, image);
     }
 
+    /** Undoes {@link #proxy}. */
+    public ValkeyStack withoutProxy() {
+        return unset(PROXY);
+    }
+
     /**
      * Adds a Prometheus exporter for each server, on port 9121. The exporters run in separate pods, so upgrading them
      * restarts no server.
@@ -162,6 +168,11 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         return set(METRICS, image);
     }
 
+    /** Undoes {@link #metrics}. */
+    public ValkeyStack withoutMetrics() {
+        return unset(METRICS);
+    }
+
     /**
      * Sets a directive in the server's configuration file, overriding a computed or earlier value. Repeatable directives, such as
      * {@code rename-command}, are appended instead.
@@ -170,6 +181,11 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         return key != null && key.matches(REPEATED)
                 ? add(CONFIG, entry(key, value), key, value)
                 : put(CONFIG, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #config} added. */
+    public ValkeyStack withoutConfig(String key) {
+        return unset(CONFIG, key, "withoutConfig");
     }
 
     /**

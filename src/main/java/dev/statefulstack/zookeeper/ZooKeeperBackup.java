@@ -31,7 +31,7 @@ final class ZooKeeperBackup {
         Storage tmp = new Storage(List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)));
         return new BackupMethod(
                 "zookeeper",
-                BackupMethod.clientOf(servers, List.of(), tmp, List.of()),
+                BackupMethod.clientOf(servers, new ZooKeeperConfig(settings).variablesOfRestoreTest(), tmp, List.of()),
                 Collections.singletonMap(BackupMethod.SCRIPT, script),
                 List.of(servers),
                 "256Mi",

@@ -18,21 +18,16 @@ public final class ZooKeeperImport extends ImportBase<ZooKeeperStack> {
                 same("ZOO_SYNC_LIMIT", "2"),
                 same("ZOO_MAX_CLIENT_CNXNS", "60"),
                 OptionMapping.env("ZOO_HEAP_SIZE", "ZK_SERVER_HEAP").inChart("1024"),
-                extra("ZOO_MAX_SESSION_TIMEOUT", "40000"),
-                extra("ZOO_SNAPCOUNT", "100000"));
+                config("ZOO_MAX_SESSION_TIMEOUT", "maxSessionTimeout", "40000"),
+                config("ZOO_SNAPCOUNT", "snapCount", "100000"));
     }
 
     private static OptionMapping same(String variable, String inChart) {
         return OptionMapping.env(variable, variable).inChart(inChart);
     }
 
-    private static OptionMapping extra(String variable, String inChart) {
-        return new OptionMapping(
-                variable,
-                inChart,
-                (member, calls, value) -> calls.note(variable + "=" + value
-                        + ", which the official image does not read: add the setting to"
-                        + " ZOO_CFG_EXTRA with .edit(StatefulSet.class, ...)"));
+    private static OptionMapping config(String variable, String key, String inChart) {
+        return new OptionMapping(variable, inChart, (member, calls, value) -> calls.add("config", key, value));
     }
 
     @Override

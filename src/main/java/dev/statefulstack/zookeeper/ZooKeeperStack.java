@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
+import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupMethod;
@@ -25,12 +26,14 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.DevelopmentShape;
+import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +41,6 @@ import org.jspecify.annotations.Nullable;
 /** An Apache ZooKeeper ensemble. The stack computes each server's {@code myid}, the server list and the data directories. */
 @CheckReturnValue
 public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implements SupportsBackup<ZooKeeperStack> {
-    /** The Prometheus metrics provider, which listens on port 7000. Source: ZooKeeper Monitor Guide. */
-    private static final String METRICS =
-            "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
-
     private static final String JMX_DISABLE = "JMXDISABLE";
 
     private ZooKeeperStack(Options options) {
@@ -56,6 +55,32 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     /** Returns the connect string for clients: {@code zookeeper.production.svc.cluster.local:2181}. */
     public String connectString() {
         return clientView().address();
+    }
+
+    /**
+     * Sets a setting of {@code zoo.cfg}, such as {@code snapCount}, or replaces its value. Changing it restarts the servers. Ports,
+     * directories and the server list are computed, and cannot be set.
+     */
+    public ZooKeeperStack config(String key, String value) {
+        return put(ZooKeeperConfig.OPTION, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #config} added. */
+    public ZooKeeperStack withoutConfig(String key) {
+        return unset(ZooKeeperConfig.OPTION, key, "withoutConfig");
+    }
+
+    /**
+     * Adds one option to the servers' JVM, such as {@code -Djute.maxbuffer=4194304}. It follows the generated options. Calls add
+     * up.
+     */
+    public ZooKeeperStack jvmOption(String option) {
+        return put(JvmOptions.OPTION, option, option);
+    }
+
+    /** Removes an option that {@link #jvmOption} added. */
+    public ZooKeeperStack withoutJvmOption(String option) {
+        return unset(JvmOptions.OPTION, option, "withoutJvmOption");
     }
 
     /**
@@ -104,9 +129,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
         boolean otherUser = taken || settings.target().assignsUserIds();
         String before = otherUser ? "cp -R /conf /tmp; " : "";
         ZooKeeperTls tls = new ZooKeeperTls(settings.security());
-        List<String> config = new ArrayList<>(List.of("quorumListenOnAllIPs=true"));
-        config.addAll(settings.monitoring() == null ? List.of() : List.of(METRICS));
-        config.addAll(tls.config());
+        ZooKeeperConfig config = new ZooKeeperConfig(settings);
         // An address after the semicolon is one without TLS, and Curator would switch its clients to it.
         String server = "server.{id}={host}:{port:server}:{port:leader-election}"
                 + (tls.mode().clientTls().acceptsPlaintext() ? ";{port:client}" : "");
@@ -123,14 +146,13 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
                         before + "export ZOO_MY_ID=$((${POD_NAME##*-} + 1)); exec /docker-entrypoint.sh zkServer.sh"
                                 + " start-foreground")
                 .env("ZOO_DATA_LOG_DIR", logs)
-                .env(ZooKeeper.EXTRA, String.join(" ", config))
-                .env("ZOO_STANDALONE_ENABLED", "false")
-                .env("ZOO_4LW_COMMANDS_WHITELIST", "srvr,ruok,mntr")
-                .env("ZOO_AUTOPURGE_PURGEINTERVAL", "24")
                 // Readiness needs a quorum; liveness does not.
                 .readiness(Probe.exec("sh", "-c", "echo srvr | nc localhost " + tls.probePort() + " | grep -q Mode:"))
                 .liveness(Probe.exec("sh", "-c", "echo ruok | nc localhost " + tls.probePort() + " | grep -q imok")
                         .failures(6));
+        for (Map.Entry<String, String> variable : config.variables().entrySet()) {
+            described = described.env(variable.getKey(), variable.getValue());
+        }
         if (settings.monitoring() != null) {
             described = described.port("metrics", 7000, Port.Role.METRICS);
         }
@@ -141,7 +163,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
             Env flags = tls.clientFlags(SecurePaths.TLS);
             described = described.env(flags.name(), flags.source());
         }
-        if (tls.mode().disablesAdminServer()) {
+        if (tls.mode().disablesAdminServer() && config.value(ZooKeeperConfig.ADMIN_SERVER) == null) {
             described = described.env(ZooKeeperValidator.ADMIN_SERVER_ENABLED, "false");
         }
         // By default, JMX listens on a random port of all interfaces, without TLS. Source: apache/zookeeper
@@ -203,6 +225,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     protected void check(Settings settings, Report report) {
         super.check(settings, report);
         new ZooKeeperValidator(settings, report).run();
+        new ZooKeeperConfigValidator(settings, report).run();
     }
 
     @Override
@@ -213,7 +236,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(ZooKeeperValidator.class));
+        rules.addAll(Rule.in(ZooKeeperValidator.class, ZooKeeperConfigValidator.class, SettingRules.class));
         return rules;
     }
 

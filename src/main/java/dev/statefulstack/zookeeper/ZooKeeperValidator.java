@@ -67,7 +67,7 @@ final class ZooKeeperValidator extends ChecksBase {
     private void adminServer() {
         boolean isDisabledByDefault =
                 ZooKeeperSecurityMode.of(settings.security()).disablesAdminServer();
-        boolean isDisabled = false;
+        boolean isDisabled = "false".equals(new ZooKeeperConfig(settings).value(ZooKeeperConfig.ADMIN_SERVER));
         for (Setting<Env> variable : settings.envSettings()) {
             if (variable.get().name().equals(ADMIN_SERVER_ENABLED)) {
                 isDisabled = variable.get().source() instanceof Env.Text value

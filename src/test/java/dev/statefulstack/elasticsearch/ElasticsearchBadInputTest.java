@@ -128,10 +128,10 @@ class ElasticsearchBadInputTest {
                         UNDECIDED.tls("t").monitoring(Prometheus.operator()),
                         "es-monitoring-without-password",
                         ".monitoringPassword(secret, key)"),
-                error(GOOD.password("p", "password"), "es-password-without-tls", "protects nothing"),
-                error(UNDECIDED.tls("t").password("A", "k"), "name-illegal", "not the password"),
-                error(UNDECIDED.tls("t").password("a", ""), "name-illegal", "'' is not a valid key"),
-                error(UNDECIDED.tls("t").password(null, "k"), "null-argument", ".password(null, \"k\")"),
+                error(GOOD.adminPassword("p", "password"), "es-password-without-tls", "protects nothing"),
+                error(UNDECIDED.tls("t").adminPassword("A", "k"), "name-illegal", "not the password"),
+                error(UNDECIDED.tls("t").adminPassword("a", ""), "name-illegal", "'' is not a valid key"),
+                error(UNDECIDED.tls("t").adminPassword(null, "k"), "null-argument", ".adminPassword(null, \"k\")"),
                 error(withoutEnv("xpack.security.enabled"), "es-security-undecided", "no certificate"),
                 // names
                 error(StatefulStack.elasticsearch("Es").insecure(), "name-illegal", "'Es'"),
@@ -232,7 +232,7 @@ class ElasticsearchBadInputTest {
                         GOOD.envFromSecret("ELASTIC_PASSWORD", "s", "k"),
                         "es-config-computed",
                         ".adminPassword(secret, key)"),
-                error(GOOD.jvmOptions("-Xmx1g"), "es-config-computed", ".heap(size)"),
+                error(GOOD.jvmOption("-Xmx1g"), "jvm-option-illegal", ".heap(size)"),
                 error(
                         GOOD.secureSetting("bootstrap.password", "s", "k"),
                         "es-config-computed",
@@ -367,7 +367,7 @@ class ElasticsearchBadInputTest {
                 error(env("indices.a", ""), "es-env-empty-setting", "env indices.a"),
                 error(env("bootstrap.memory_lock", "true"), "es-memory-lock", "env bootstrap.memory_lock"),
                 error(env("discovery.zen.ping.unicast.hosts", "x"), "es-zen-settings", "discovery.zen.ping"),
-                warning(GOOD.env("JAVA_OPTS", "-Xmx1g"), "es-java-opts-ignored", "JAVA_OPTS", ".jvmOptions(options)"),
+                warning(GOOD.env("JAVA_OPTS", "-Xmx1g"), "es-java-opts-ignored", "JAVA_OPTS", ".jvmOption(option)"),
                 warning(
                         GOOD.env("ELASTIC_PASSWORD_FILE", "/secret/password"),
                         "es-password-file-with-fsgroup",

@@ -26,19 +26,21 @@ public class ElasticsearchGoldenTest implements Golden.Cases {
     public Map<String, ElasticsearchStack> cases() {
         Map<String, ElasticsearchStack> cases = new LinkedHashMap<>();
         cases.put("three", PRODUCTION);
-        cases.put("three-with-tls", PRODUCTION.tls("elasticsearch-tls").password("elasticsearch-elastic", "password"));
+        cases.put(
+                "three-with-tls",
+                PRODUCTION.tls("elasticsearch-tls").adminPassword("elasticsearch-elastic", "password"));
         cases.put(
                 "secure-settings",
                 PRODUCTION
                         .tls("elasticsearch-tls")
-                        .password("elasticsearch-elastic", "password")
+                        .adminPassword("elasticsearch-elastic", "password")
                         .secureSetting("s3.client.default.secret_key", "backup-s3", "secret_key")
                         .secureSetting("s3.client.default.access_key", "backup-s3", "access_key"));
         cases.put(
                 "certificate-from-an-issuer",
                 PRODUCTION
                         .tls("elasticsearch-tls")
-                        .password("elasticsearch-elastic", "password")
+                        .adminPassword("elasticsearch-elastic", "password")
                         .certificateFrom(Issuer.ofCluster("company-ca")));
         cases.put("founded", PRODUCTION.bootstrapped());
         cases.put("founded-by-three-now-five", PRODUCTION.initialReplicas(3).replicas(5));
@@ -99,13 +101,13 @@ public class ElasticsearchGoldenTest implements Golden.Cases {
                 .dataRoles("data", "ingest", "transform", "remote_cluster_client")
                 .image("registry.example.com/base/search:2026-11", ElasticsearchImage.official("9.2.4"))
                 .tls("search-tls")
-                .password("search-elastic", "password")
+                .adminPassword("search-elastic", "password")
                 .clusterName("shop-search")
                 .storage("500Gi", "fast-ssd")
                 .cpu("4", "8")
                 .memory("16Gi")
                 .heap("7Gi")
-                .jvmOptions("-Des.networkaddress.cache.ttl=10")
+                .jvmOption("-Des.networkaddress.cache.ttl=10")
                 .withoutMemoryMap()
                 .config("http.cors.allow-origin", "'*'")
                 .config("http.cors.enabled", "true")

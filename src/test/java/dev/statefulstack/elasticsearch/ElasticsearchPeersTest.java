@@ -67,7 +67,7 @@ class ElasticsearchPeersTest {
 
     @Test
     void insecureTakesThePasswordWithIt() {
-        assertThat(THREE.tls("t").password("s", "k").insecure().yaml()).isEqualTo(THREE.yaml());
+        assertThat(THREE.tls("t").adminPassword("s", "k").insecure().yaml()).isEqualTo(THREE.yaml());
     }
 
     @Test
@@ -151,7 +151,7 @@ class ElasticsearchPeersTest {
 
     @Test
     void tlsNamesTheFilesOfTheSecretBelowTheConfiguration() {
-        ElasticsearchStack stack = THREE.tls("es-tls").password("es-elastic", "password");
+        ElasticsearchStack stack = THREE.tls("es-tls").adminPassword("es-elastic", "password");
         String certs = "/usr/share/elasticsearch/config/certs/";
         assertThat(env(stack, "elasticsearch"))
                 .containsEntry("xpack.security.enabled", "true")
@@ -249,7 +249,7 @@ class ElasticsearchPeersTest {
             assertThat(stack.findings()).extracting(Finding::severity).containsOnly(Severity.INFO);
         }
         assertThat(THREE.tls("t")
-                        .password("search-users", "password")
+                        .adminPassword("search-users", "password")
                         .withoutMemoryMap()
                         .findings())
                 .isEmpty();

@@ -49,7 +49,7 @@ public class MonitoringGoldenTest implements Golden.Cases {
                 StatefulStack.elasticsearch("elasticsearch")
                         .namespace("production")
                         .tls("search-tls")
-                        .password("search", "password"),
+                        .adminPassword("search", "password"),
                 StatefulStack.zookeeper("zookeeper").namespace("production"),
                 StatefulStack.etcd("etcd").namespace("production"),
                 StatefulStack.rabbitmq("rabbitmq").namespace("production"),

@@ -170,7 +170,7 @@ class ElasticsearchNodesTest {
             failures.allVolumesFull(() -> {});
             failures.twoDisksLost();
             failures.twoDisksLostEmptyPairFirst();
-            failures.badChangeAndRevert(small.jvmOptions("-XX:+NoSuchOption").yaml(), small.yaml());
+            failures.badChangeAndRevert(small.jvmOption("-XX:+NoSuchOption").yaml(), small.yaml());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.statefulstack.pages;
 
 import dev.statefulstack.Main;
+import dev.statefulstack.PublicOptions;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Effect;
@@ -41,9 +42,9 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -68,6 +69,7 @@ final class MadeParts {
                 case "alerts" -> alerts();
                 case "effects" -> effects();
                 case "imports" -> imports();
+                case "index" -> optionIndex();
                 case "goals" -> goals();
                 case "parameters" -> parameters();
                 case "doctor" -> block("text", printed("doctor", about));
@@ -281,56 +283,45 @@ final class MadeParts {
         return table(List.of("effect", "meaning", "fails by default"), rows);
     }
 
-    /** The types that the pages use, which scripts import automatically. */
+    /** The types of the API that scripts import automatically. */
     private static String imports() throws IOException {
-        List<List<String>> rows = new ArrayList<>();
-        for (String type : List.of(
-                "StatefulStack",
-                "Changes",
-                "Snapshot",
-                "Manifests",
-                "Environment",
-                "StackProvider",
-                "Peers",
-                "Env",
-                "Port",
-                "Probe",
-                "Toleration",
-                "BitnamiRelease",
-                "Issuer",
-                "Backup",
-                "BackupSource",
-                "Grant",
-                "Phase",
-                "Prometheus",
-                "ClientView",
-                "AnyStack",
-                "KafkaStack",
-                "PostgreSqlStack",
-                "RabbitMqStack",
-                "ValkeyStack",
-                "CassandraStack",
-                "ElasticsearchStack",
-                "ZooKeeperStack",
-                "EtcdStack",
-                "CustomStack",
-                "DeploymentStack",
-                "ApplicationStack",
-                "KafkaImage",
-                "KafkaMetrics",
-                "ExternalAccess",
-                "CassandraImage",
-                "ElasticsearchImage")) {
-            try (Stream<Path> sources = Files.walk(SOURCES)) {
-                Path source = sources.filter(file -> file.endsWith(type + ".java"))
-                        .findFirst()
-                        .orElseThrow();
-                String name = SOURCES.getParent().getParent().relativize(source).toString();
-                rows.add(List.of(
-                        "`" + type + "`", "`" + name.replace(".java", "").replace('/', '.') + "`"));
+        String startup = Files.readString(Path.of("target/classes/dev/statefulstack/statefulstack.jsh"));
+        Map<String, StringJoiner> packages = new TreeMap<>();
+        for (Class<?> type : PublicOptions.types()) {
+            if (startup.contains(type.getName() + ";") || startup.contains(type.getPackageName() + ".*;")) {
+                packages.computeIfAbsent(type.getPackageName(), name -> new StringJoiner(", "))
+                        .add("`" + type.getSimpleName() + "`");
             }
         }
-        return table(List.of("type", "import"), rows);
+        List<List<String>> rows = new ArrayList<>();
+        packages.forEach((name, types) -> rows.add(List.of("`" + name + "`", types.toString())));
+        return table(List.of("package", "types"), rows);
+    }
+
+    /** The names of all options, with a link to each type's table. */
+    private static String optionIndex() {
+        List<Page> pages = Page.all();
+        List<List<String>> rows = new ArrayList<>();
+        PublicOptions.byType()
+                .forEach((type, options) -> rows.add(List.of(
+                        "[`" + type.getSimpleName() + "`](" + linkToTable(type, pages) + ")",
+                        options.stream()
+                                .map(option -> "`." + option.getName() + "`")
+                                .distinct()
+                                .collect(Collectors.joining(", ")))));
+        return table(List.of("type", "options"), rows);
+    }
+
+    private static String linkToTable(Class<?> type, List<Page> pages) {
+        Pattern marker = Pattern.compile("made by: (options|methods) \\w+/" + type.getSimpleName() + " ");
+        for (Page page : pages) {
+            Matcher found = marker.matcher(page.text());
+            if (found.find()) {
+                List<String> anchors = PagesTest.anchors(page.text().substring(0, found.start()));
+                return page.file().getFileName() + "#" + anchors.get(anchors.size() - 1);
+            }
+        }
+        throw new IllegalStateException("no page has the table of options of " + type.getName());
     }
 
     // ---- Maven

@@ -78,9 +78,19 @@ class PagesTest {
         assertThat(page.stacks(folder)).isNotEmpty();
     }
 
+    static List<Page> pagesWithExcerpts() {
+        return Page.all().stream()
+                .filter(page -> page.blocks().stream().anyMatch(PagesTest::isExcerpt))
+                .toList();
+    }
+
+    private static boolean isExcerpt(Block block) {
+        return block.title().isEmpty() && List.of("yaml", "xml").contains(block.language());
+    }
+
     /** YAML and XML blocks without a file name are excerpts. Their indentation is ignored. */
     @ParameterizedTest
-    @MethodSource("pages")
+    @MethodSource("pagesWithExcerpts")
     void excerptsMatchAFile(Page page) throws IOException {
         List<String> files = new ArrayList<>();
         page.blocks().stream().filter(block -> !block.title().isEmpty()).forEach(block -> files.add(block.text()));
@@ -99,7 +109,7 @@ class PagesTest {
             }
         }
         for (Block block : page.blocks()) {
-            if (block.title().isEmpty() && List.of("yaml", "xml").contains(block.language())) {
+            if (isExcerpt(block)) {
                 assertThat(files).as("a file with this:\n%s", block.text()).anyMatch(file -> holds(file, block.text()));
             }
         }
@@ -145,7 +155,7 @@ class PagesTest {
         }
     }
 
-    private static List<String> anchors(String page) {
+    static List<String> anchors(String page) {
         List<String> anchors = new ArrayList<>();
         Matcher headings = HEADING.matcher(page);
         while (headings.find()) {

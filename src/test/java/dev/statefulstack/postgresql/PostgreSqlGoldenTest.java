@@ -26,7 +26,7 @@ public class PostgreSqlGoldenTest implements Golden.Cases {
                 "every-option",
                 shop.memory("8Gi")
                         .storage("100Gi", "fast-ssd")
-                        .superuserPassword("shop-admin", "superuser")
+                        .adminPassword("shop-admin", "superuser")
                         .replicationPassword("shop-admin", "replication")
                         .database("orders", "orders", "orders-db", "password")
                         .config("max_connections", "200")

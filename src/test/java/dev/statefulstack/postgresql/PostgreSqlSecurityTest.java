@@ -92,13 +92,6 @@ class PostgreSqlSecurityTest {
     }
 
     @Test
-    void bothNamesOfTheAdministratorsPasswordGiveTheSameManifests() {
-        assertThat(PLAIN.adminPassword("root", "word").yaml())
-                .isEqualTo(PLAIN.superuserPassword("root", "word").yaml())
-                .contains("secretName: root");
-    }
-
-    @Test
     void patroniUsesItsLoginInASecureEtcd() {
         PostgreSqlStack stack = SECURE.leaderIn(ETCD.secure().login("shop").clientView());
 

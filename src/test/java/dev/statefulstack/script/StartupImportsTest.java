@@ -2,12 +2,18 @@ package dev.statefulstack.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.StatefulStack;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.statefulstack.PublicOptions;
+import dev.statefulstack.pages.Page;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -31,18 +37,50 @@ class StartupImportsTest {
                 .containsExactly("import dev.statefulstack.plan.Probe;", "import io.fabric8.kubernetes.api.model.*;");
     }
 
+    @Test
+    void everyTypeThatTheManualNamesIsImported() {
+        String code = Page.all().stream()
+                .flatMap(page -> Pattern.compile("(?s)```java.*?```|`[^`\n]+`")
+                        .matcher(page.text())
+                        .results()
+                        .map(MatchResult::group))
+                .collect(Collectors.joining(" "));
+        Set<String> words = new HashSet<>(List.of(code.split("\\W+", -1)));
+
+        assertThat(PublicOptions.types())
+                .filteredOn(type -> words.contains(type.getSimpleName()))
+                .hasSizeGreaterThan(40)
+                .allSatisfy(StartupImportsTest::assertImported);
+    }
+
+    /** Kinds without a model class, such as a ServiceMonitor, are a {@code GenericKubernetesResource}. */
+    @Test
+    void everyKindThatStacksGenerateIsImported() {
+        assertThat(new ClassFileImporter()
+                        .importPath("target/classes/dev/statefulstack/internal/model/resources").stream()
+                                .flatMap(type -> type.getConstructorCallsFromSelf().stream())
+                                .<Class<?>>map(call -> call.getTargetOwner().reflect())
+                                .filter(HasMetadata.class::isAssignableFrom)
+                                .distinct())
+                .hasSizeGreaterThan(8)
+                .allSatisfy(StartupImportsTest::assertImported);
+    }
+
+    private static void assertImported(Class<?> type) {
+        assertThat(StartupImports.of(type.getSimpleName()))
+                .as("the imports in src/main/build/statefulstack.jsh")
+                .containsAnyOf("import " + type.getName() + ";", "import " + type.getPackageName() + ".*;");
+    }
+
     /** A line in another form would never be imported. */
     @Test
     void everyImportOfTheStartupFileIsReachable() throws IOException {
         List<String> lines = Files.readAllLines(Path.of("target/classes/dev/statefulstack/statefulstack.jsh")).stream()
                 .filter(line -> line.startsWith("import"))
                 .toList();
-        String everything = "InputStream BigDecimal URI Path List Executor Function Pattern Stream StatefulStack"
-                + " Change Effect Snapshot Backup BackupSource BitnamiRelease Env Grant Issuer Peers Phase Port Probe Prometheus Toleration AnyStack Environment Manifests emit Pod StatefulSet NetworkPolicy PodDisruptionBudget";
-
-        String stacks = Arrays.stream(StatefulStack.class.getMethods())
-                .map(method -> method.getReturnType().getSimpleName())
-                .collect(Collectors.joining(" "));
+        String everything = "InputStream BigDecimal URI Path List Executor Function Pattern Stream"
+                + " emit Pod StatefulSet CronJob NetworkPolicy PodDisruptionBudget";
+        String stacks = PublicOptions.types().stream().map(Class::getSimpleName).collect(Collectors.joining(" "));
 
         assertThat(StartupImports.of(everything + " " + stacks)).isEqualTo(lines);
     }

@@ -14,13 +14,17 @@ import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Prometheus;
+import dev.statefulstack.postgresql.PostgreSqlStack;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -228,5 +232,20 @@ class DevelopmentTest {
                     .longValue();
         }
         return bytes;
+    }
+
+    @Test
+    void anEditOfARemovedObjectIsSkippedButAMisspeltOneIsNot() {
+        PostgreSqlStack db =
+                StatefulStack.postgresql("db").namespace("dev").secure().external("db.example.com", "203.0.113.0/24");
+        Consumer<Service> internal = service -> service.getMetadata().setAnnotations(Map.of("internal", "true"));
+
+        assertThat(Environment.only(db.edit(Service.class, "db-external", internal))
+                        .development()
+                        .yaml())
+                .isEqualTo(Environment.only(db).development().yaml());
+        assertThatThrownBy(Environment.only(db.edit(Service.class, "db-extern", internal))
+                        .development()::yaml)
+                .hasMessageContaining("edit-matches-nothing");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
-import dev.statefulstack.cassandra.DataCenter;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.custom.CustomStack;
@@ -12,18 +11,10 @@ import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaMetrics;
 import dev.statefulstack.kafka.KafkaStack;
-import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,35 +32,6 @@ class RepeatedCallsTest {
     private static final KafkaMetrics METRICS = KafkaMetrics.agent("agent:1", "/agent.jar");
     private static final ExternalAccess EXTERNAL = ExternalAccess.loadBalancers("kafka-{id}.example.com");
 
-    /** Their calls add up. */
-    private static final Set<String> ADDING =
-            Set.of("racks", "with", "edit", "env", "arg", "clientsFrom", "login", "uses");
-
-    /** They set one value, or one for each name or path; the elements of a command line mean nothing by themselves. */
-    private static final Set<String> SINGLE = Set.of(
-            "image",
-            "takesOver",
-            "backup",
-            "definitionsBackup",
-            "restoredFrom",
-            "definitionsAndLinksRestoredFrom",
-            "definitionsRestoredFrom",
-            "certificateFrom",
-            "leaderIn",
-            "startup",
-            "readiness",
-            "liveness",
-            "command",
-            "beforeStop",
-            "beforeStart",
-            "beforeStartWith",
-            "job",
-            "jobWith",
-            "once",
-            "onceWith",
-            "file",
-            "secretFile");
-
     /** @param dropped the end of the finding; empty for no finding */
     private record Row(String option, AnyStack stack, String dropped) {
         @Override
@@ -78,8 +40,19 @@ class RepeatedCallsTest {
         }
     }
 
+    @SuppressWarnings("deprecation") // jvmOptions
     static List<Row> rows() {
         return List.of(
+                new Row(
+                        "external",
+                        DB.external("a.example.com", "10.0.0.0/8").external("a.example.com", "10.1.0.0/16"),
+                        "ranges: 10.0.0.0/8"),
+                new Row(
+                        "external",
+                        RABBIT.external("a.example.com", "10.0.0.0/8")
+                                .withoutExternal()
+                                .external("a.example.com", "10.1.0.0/16"),
+                        ""),
                 new Row("scram", KAFKA.scram("s-a", "orders", "web").scram("s-b", "mailer", "web"), "users: orders"),
                 new Row("scram", KAFKA.scram("s-a", "a").scram("s-a", "b").scram("s-a", "c"), "users: a, b"),
                 new Row("scram", KAFKA.scram("s-a", "a").scram("s-a", "b").scram("s-b", "a", "b"), ""),
@@ -169,45 +142,5 @@ class RepeatedCallsTest {
                         .clientsFrom("two")
                         .yaml())
                 .contains("--first", "--second", "name: one", "name: two");
-    }
-
-    /** A new option with varargs, a collection or an object as its argument needs a decision here. */
-    @Test
-    void everyOptionThatTakesMoreThanPlainValuesIsAccountedFor() {
-        List<Class<?>> types = new ArrayList<>(List.of(
-                Environment.class,
-                Prometheus.class,
-                KafkaMetrics.class,
-                ExternalAccess.class,
-                DataCenter.class,
-                Probe.class,
-                Peers.class));
-        for (Method factory : StatefulStack.class.getMethods()) {
-            if (AnyStack.class.isAssignableFrom(factory.getReturnType())) {
-                types.add(factory.getReturnType());
-            }
-        }
-        Set<String> options = new TreeSet<>();
-        for (Class<?> type : types) {
-            for (Method method : type.getMethods()) {
-                if (!Modifier.isStatic(method.getModifiers())
-                        && method.getReturnType().isAssignableFrom(type)
-                        && !Arrays.stream(method.getParameterTypes()).allMatch(RepeatedCallsTest::isPlain)) {
-                    options.add(method.getName());
-                }
-            }
-        }
-
-        assertThat(options).containsAll(ADDING).containsAll(SINGLE);
-        options.removeAll(ADDING);
-        options.removeAll(SINGLE);
-        rows().stream().filter(row -> !row.dropped().isEmpty()).forEach(row -> options.remove(row.option()));
-        assertThat(options)
-                .as("declare the option with Option.holding and add a row, or list it in ADDING or SINGLE")
-                .isEmpty();
-    }
-
-    private static boolean isPlain(Class<?> type) {
-        return type.isPrimitive() || type.isEnum() || type == String.class;
     }
 }

@@ -23,7 +23,7 @@ public final class Shop {
                         .config("super.users", "User:inter_broker_user;User:controller_user;User:admin"),
                 StatefulStack.valkey("cache").tls("cache-tls"),
                 StatefulStack.rabbitmq("rabbit").tls("rabbit-tls"),
-                StatefulStack.elasticsearch("search").tls("search-tls").password("search-elastic", "password"));
+                StatefulStack.elasticsearch("search").tls("search-tls").adminPassword("search-elastic", "password"));
         return servers.stream()
                 .<StackBase<?>>map(server ->
                         server.namespace(namespace).replicas(3).memory("8Gi").storage("200Gi"))

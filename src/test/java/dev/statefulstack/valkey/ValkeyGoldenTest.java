@@ -33,7 +33,7 @@ public class ValkeyGoldenTest implements Golden.Cases {
                         .image("registry.example.com/mirror/redis:7.4.2")
                         .storage("50Gi", "fast-ssd")
                         .memory("8Gi")
-                        .password("sessions-auth", "secret")
+                        .adminPassword("sessions-auth", "secret")
                         .tls("sessions-tls")
                         .proxy("haproxy:3.2")
                         .metrics("oliver006/redis_exporter:v1.80.0")

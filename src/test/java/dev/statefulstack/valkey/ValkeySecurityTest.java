@@ -112,7 +112,7 @@ class ValkeySecurityTest {
 
     @Test
     void bothNamesOfTheAdministratorsPasswordAndAnyOrderOfLoginsGiveTheSameManifests() {
-        assertThat(PLAIN.password("auth", "a").login("one").login("two").yaml())
+        assertThat(PLAIN.adminPassword("auth", "a").login("one").login("two").yaml())
                 .isEqualTo(PLAIN.login("two")
                         .login("one")
                         .adminPassword("auth", "a")

@@ -28,6 +28,7 @@ enum Notation {
             "-0*1|0+|[+-]?\\d+ *(m|(?i:nanos|micros|ms|[shd]))", "nanos,micros,ms,s,m,h,d", "a whole duration"),
     CUTTLEFISH_SIZE("[+-]?DECIMAL(UNIT|[kmg]b)?", "KB,MB,GB", "a size"),
     CUTTLEFISH_DURATION("0|([\\d.]+(UNIT|f))++", "ms,s,m,h,d,w", "a duration"),
+    GO_DURATION("[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(UNIT|ns|us))++)", "ms,s,m,h", "a duration"),
     RABBITMQ_SIZE("(?i)DECIMAL([kmgtp]i?b?)?", "KiB,MiB,GiB,TiB", "a size");
 
     private static final String DECIMAL = "(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+)?";

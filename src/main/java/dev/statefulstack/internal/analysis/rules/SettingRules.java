@@ -15,12 +15,12 @@ public final class SettingRules {
     /** For servers that do not start with an unknown setting, it is an error. */
     public static final Rule MISSPELT = Rule.warning(
             "setting-misspelt",
-            "Kafka and Cassandra ignore an unknown setting silently, and other servers do not start with one",
+            "Kafka, Cassandra and ZooKeeper ignore an unknown setting silently, and other servers do not start with one",
             SOURCE);
 
     public static final Rule OTHER_VERSION = Rule.warning(
             "setting-of-another-version",
-            "Kafka and Cassandra ignore the setting silently, and other servers do not start with it",
+            "Kafka, Cassandra and ZooKeeper ignore the setting silently, and other servers do not start with it",
             SOURCE);
 
     public static final Rule UNKNOWN = Rule.info(

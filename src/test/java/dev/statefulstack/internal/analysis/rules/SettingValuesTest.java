@@ -178,7 +178,18 @@ class SettingValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kafka", "cassandra", "elasticsearch", "postgresql", "rabbitmq", "redis", "valkey"})
+    @ValueSource(
+            strings = {
+                "kafka",
+                "cassandra",
+                "elasticsearch",
+                "postgresql",
+                "rabbitmq",
+                "redis",
+                "valkey",
+                "etcd",
+                "zookeeper"
+            })
     void everyTypeHandlesAnyValue(String system) throws IOException {
         List<String> parts =
                 List.of("0", "1", "512", "9".repeat(25), "-", ".", " ", "e", "m", "Mi", "B", "s", "d", "%");

@@ -242,7 +242,7 @@ class AskServersTest {
         AnyStack search = StatefulStack.elasticsearch("search")
                 .namespace("production")
                 .tls("search-tls")
-                .password("search", "password");
+                .adminPassword("search", "password");
         List<String> words = new Doctor(
                         Snapshot.ofText("kubectl", running(search)).documents(), List.of(), Systems.diagnostics())
                 .questions().stream()

@@ -30,7 +30,7 @@ class ExternalSecretsTest {
                 StatefulStack.elasticsearch("search")
                         .namespace("shop")
                         .tls("search-tls")
-                        .password("search", "password"));
+                        .adminPassword("search", "password"));
         Environment generated = plain.externalSecrets();
         assertThat(generated.yaml()).endsWith(plain.yaml()).containsPattern("secretKeys:\\s+- a\\s+- orders\n");
         assertThat(generated.manifests().findings())

@@ -65,7 +65,7 @@ class ClientViewTest {
         return StatefulStack.elasticsearch("search")
                 .namespace("production")
                 .tls("search-tls")
-                .password("search-elastic", "password");
+                .adminPassword("search-elastic", "password");
     }
 
     @ParameterizedTest

@@ -90,7 +90,7 @@ class CredentialsTest {
             case "postgresql" ->
                 Environment.only(StatefulStack.postgresql("db")
                                         .namespace(NAMESPACE)
-                                        .superuserPassword(n.apply("superuser"), n.apply("superuser-password"))
+                                        .adminPassword(n.apply("superuser"), n.apply("superuser-password"))
                                         .replicationPassword(n.apply("replication"), n.apply("replication-password"))
                                         .database("orders", "orders", n.apply("owner"), n.apply("owner-password"))
                                         .tls(n.apply("tls")))
@@ -118,7 +118,7 @@ class CredentialsTest {
                 Environment.only(StatefulStack.elasticsearch("search")
                                 .namespace(NAMESPACE)
                                 .tls(n.apply("tls"))
-                                .password(n.apply("elastic"), n.apply("elastic-password"))
+                                .adminPassword(n.apply("elastic"), n.apply("elastic-password"))
                                 .monitoringPassword(n.apply("monitoring"), n.apply("monitoring-password"))
                                 .secureSetting("s3.client.default.secret_key", n.apply("s3"), n.apply("secret_key")))
                         .monitoring(Prometheus.operator())

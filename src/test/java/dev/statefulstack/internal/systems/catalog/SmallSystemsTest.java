@@ -79,12 +79,12 @@ class SmallSystemsTest {
                         "setting-of-another-version",
                         "since 8.2"),
                 error(
-                        VALKEY.password("s3cret!", "password"),
+                        VALKEY.adminPassword("s3cret!", "password"),
                         "name-illegal",
                         "the name of the Secret is not valid",
                         "store the password in the Secret"),
                 info(
-                        VALKEY.password("hunter2", "password"),
+                        VALKEY.adminPassword("hunter2", "password"),
                         "secret-name-unusual",
                         "the pods need a Secret named 'hunter2'",
                         "requirements"),

@@ -6,11 +6,13 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.valkey.ValkeyStack;
 import org.junit.jupiter.api.Test;
 
-/** The deprecated names of the bootstrap options generate the same manifests as their replacements. */
+/** The deprecated names of options generate the same manifests as their replacements. */
 @SuppressWarnings("deprecation")
-class DeprecatedBootstrapOptionsTest {
+class DeprecatedOptionsTest {
     private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("production");
     private static final ElasticsearchStack SEARCH =
             StatefulStack.elasticsearch("search").namespace("production").insecure();
@@ -40,6 +42,27 @@ class DeprecatedBootstrapOptionsTest {
                 .isEqualTo(
                         cassandra.dataCenter("dc1", dc -> dc.initialReplicas(1)).yaml())
                 .isNotEqualTo(cassandra.dataCenter("dc1", dc -> dc).yaml());
+    }
+
+    @Test
+    void theOlderPasswordOptionsAreAdminPassword() {
+        PostgreSqlStack db = StatefulStack.postgresql("db");
+        ValkeyStack cache = StatefulStack.valkey("cache");
+        ElasticsearchStack search = SEARCH.tls("search-tls");
+        assertThat(db.superuserPassword("root", "word").yaml())
+                .isEqualTo(db.adminPassword("root", "word").yaml())
+                .contains("secretName: root");
+        assertThat(cache.password("root", "word").yaml())
+                .isEqualTo(cache.adminPassword("root", "word").yaml());
+        assertThat(search.password("root", "word").yaml())
+                .isEqualTo(search.adminPassword("root", "word").yaml());
+    }
+
+    @Test
+    void jvmOptionsIsJvmOptionForEach() {
+        assertThat(SEARCH.jvmOptions("-Db=1 -Da=2").yaml())
+                .isEqualTo(SEARCH.jvmOption("-Db=1").jvmOption("-Da=2").yaml());
+        assertThat(SEARCH.jvmOptions("-Xmx1g").findings().toString()).contains("es-config-computed");
     }
 
     @Test

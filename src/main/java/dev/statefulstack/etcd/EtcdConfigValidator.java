@@ -1,0 +1,84 @@
+package dev.statefulstack.etcd;
+
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.analysis.rules.ServerSettings;
+import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import org.jspecify.annotations.Nullable;
+
+/** Validates {@code config}. */
+final class EtcdConfigValidator extends ChecksBase {
+
+    private static final Rule COMPUTED = Rule.fatal(
+            "etcd-config-computed", "it must match the names, ports and volumes in the manifests", "statefulstack");
+
+    private static final Rule ILLEGAL =
+            Rule.fatal("etcd-config-illegal", "etcd exits on a flag that it cannot parse", "statefulstack");
+
+    private static final String TOPOLOGY = "name|(data|wal)-dir|listen-(peer|client|metrics)-urls|.*advertise-.*-urls"
+            + "|initial-cluster(-token)?|discovery.*|config-file|force-new-cluster.*|proxy|version";
+
+    private static final String TLS =
+            "(peer-(client-)?)?(cert-file|key-file|auto-tls)|peer-(trusted-ca-file|client-cert-auth)"
+                    + "|(experimental-)?peer-skip-client-san-verification";
+
+    /** Loads the list only for a stack that has settings. */
+    private static final class Known {
+        static final ServerSettings FLAGS = new ServerSettings("etcd", Severity.ERROR, "etcd");
+    }
+
+    EtcdConfigValidator(Settings settings, Report report) {
+        super(settings, report);
+    }
+
+    void run() {
+        for (Setting<KeyValue> call : settings.options().given(EtcdConfig.OPTION)) {
+            check(call, call.get().key(), call.get().value());
+        }
+    }
+
+    private void check(Setting<?> call, String key, String value) {
+        String instead = fixForComputed(key);
+        if (!key.matches("[a-z][a-z0-9-]*")) {
+            add(
+                    ILLEGAL,
+                    call,
+                    "the key is not the name of a flag",
+                    "use the name without the leading dashes, such as max-request-bytes");
+        } else if (value.chars().anyMatch(Character::isISOControl)) {
+            add(ILLEGAL, call, "the value has a line break or another control character", "remove that character");
+        } else if (instead != null) {
+            add(COMPUTED, call, key + " is computed", instead);
+        } else {
+            ImageReference image = settings.imageReference();
+            Version version = image == null ? null : image.version();
+            ServerSettings.Remark name = Known.FLAGS.remark("flag", key, key, version);
+            if (name != null && name.rule().equals(SettingRules.UNKNOWN)) {
+                // etcd has no plugins that could read it.
+                add(name.rule().as(Severity.WARNING), call, name.what(), "use a flag that etcd --help lists");
+            } else {
+                add(call, name);
+            }
+            add(call, Known.FLAGS.value(key, key, value, version));
+        }
+    }
+
+    private static @Nullable String fixForComputed(String key) {
+        if (key.matches(TOPOLOGY)) {
+            return "remove the call; the stack derives the members from its name, .namespace and .replicas";
+        }
+        return switch (key) {
+            case "quota-backend-bytes" -> "call .quota(size)";
+            case "auto-compaction-mode", "auto-compaction-retention" -> "call .history(time)";
+            case "initial-cluster-state" -> "call .bootstrapped()";
+            default -> key.matches(TLS) ? "call .tls(secret) or .secure()" : null;
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package dev.statefulstack.zookeeper;
+
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.stack.JvmOptions;
+import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Option;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the variables from which the image writes {@code zoo.cfg} and starts the JVM. */
+record ZooKeeperConfig(Settings settings) {
+
+    static final Option<KeyValue> OPTION = Option.of("config");
+
+    static final String ADMIN_SERVER = "admin.enableServer";
+    static final String COMMANDS = "4lw.commands.whitelist";
+
+    /** The four-letter commands of probes, health checks and backups. */
+    static final List<String> NEEDED_COMMANDS = List.of("srvr", "ruok", "mntr");
+
+    /** Unlike {@code JVMFLAGS}, it does not reach {@code zkCli.sh}. */
+    private static final String JVM_FLAGS = "SERVER_JVMFLAGS";
+
+    /** The Prometheus metrics provider, which listens on port 7000. Source: ZooKeeper Monitor Guide. */
+    private static final String METRICS =
+            "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
+
+    /** Returns the lines that follow from other options. */
+    List<String> computedLines() {
+        List<String> lines = new ArrayList<>(List.of("quorumListenOnAllIPs=true"));
+        lines.addAll(settings.monitoring() == null ? List.of() : List.of(METRICS));
+        lines.addAll(new ZooKeeperTls(settings.security()).config());
+        return lines;
+    }
+
+    Map<String, String> variables() {
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put(ZooKeeper.EXTRA, String.join(" ", computedLines()));
+        variables.put("ZOO_STANDALONE_ENABLED", "false");
+        variables.put(variableOf(COMMANDS), String.join(",", NEEDED_COMMANDS));
+        variables.put(variableOf("autopurge.purgeInterval"), "24");
+        settings.options().sorted(OPTION).forEach((key, value) -> {
+            String name = variableOf(key);
+            variables.put(name, name.equals(ZooKeeper.EXTRA) ? variables.get(name) + " " + key + "=" + value : value);
+        });
+        List<String> flags = settings.options().values(JvmOptions.OPTION);
+        if (!flags.isEmpty()) {
+            variables.put(JVM_FLAGS, String.join(" ", flags));
+        }
+        return variables;
+    }
+
+    /** Returns the servers' limit for the size of a znode, without which another server could not load their data. */
+    List<Env> variablesOfRestoreTest() {
+        List<String> limits = settings.options().values(JvmOptions.OPTION).stream()
+                .filter(flag -> flag.startsWith("-Djute.maxbuffer="))
+                .toList();
+        return limits.isEmpty() ? List.of() : List.of(Env.of(JVM_FLAGS, String.join(" ", limits)));
+    }
+
+    /** Returns the user's value of a setting, or null. */
+    @Nullable
+    String value(String key) {
+        return settings.options().sorted(OPTION).get(key);
+    }
+
+    /** Returns the image's variable for a setting. Most settings share one. */
+    private static String variableOf(String key) {
+        return switch (key) {
+            case "tickTime" -> "ZOO_TICK_TIME";
+            case "initLimit" -> "ZOO_INIT_LIMIT";
+            case "syncLimit" -> "ZOO_SYNC_LIMIT";
+            case "maxClientCnxns" -> "ZOO_MAX_CLIENT_CNXNS";
+            case "autopurge.purgeInterval" -> "ZOO_AUTOPURGE_PURGEINTERVAL";
+            case "autopurge.snapRetainCount" -> "ZOO_AUTOPURGE_SNAPRETAINCOUNT";
+            case ADMIN_SERVER -> ZooKeeperValidator.ADMIN_SERVER_ENABLED;
+            case COMMANDS -> "ZOO_4LW_COMMANDS_WHITELIST";
+            default -> ZooKeeper.EXTRA;
+        };
+    }
+}
