@@ -61,12 +61,14 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <!-- Tags of tests: "exhaustive" ask the API server's own code tens of thousands of questions, and run with -Pkube-check;
+    <!-- Tags of tests: "exhaustive" are slow or repeat others on a large scale, and run with -Pfull or -Pkube-check, as in CI;
          "release" start real servers for what few changes touch: wrong manifests, old versions, moves of running clusters, a
          year of use. They run before a release, with -Dleft.out=none. -->
     <left.out>exhaustive,release</left.out>
-    <!-- How many cases the sampling tests try: "large" with -Pkube-check. -->
+    <!-- How many cases the sampling tests try: "large" in those profiles. -->
     <samples>small</samples>
+    <!-- Only those profiles build the Maven projects of examples and src/it. -->
+    <projects.skip>true</projects.skip>
     <jmh.version>1.37</jmh.version>
     <!-- The files that the library reads, as a class. -->
     <made.sources>${project.build.directory}/generated-sources/texts</made.sources>
@@ -493,7 +495,7 @@
           <settingsFile>src/it/settings.xml</settingsFile>
           <postBuildHookScript>verify</postBuildHookScript>
           <skipInstallation>${skipTests}</skipInstallation>
-          <skipInvocation>${skipTests}</skipInvocation>
+          <skipInvocation>${projects.skip}</skipInvocation>
           <streamLogs>false</streamLogs>
           <environmentVariables>
             <STATEFULSTACK_CACHE>off</STATEFULSTACK_CACHE>
@@ -886,11 +888,21 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pkube-check: builds the API server's own code first, which tests ask where it is built. -->
+      <!-- mvn verify -Pfull: adds the slow tests, the large samples and the Maven projects. -->
+      <id>full</id>
+      <properties>
+        <left.out>release</left.out>
+        <samples>large</samples>
+        <projects.skip>${skipTests}</projects.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pkube-check: like -Pfull, but builds the API server's own code first, which tests ask where it is built. -->
       <id>kube-check</id>
       <properties>
         <left.out>release</left.out>
         <samples>large</samples>
+        <projects.skip>${skipTests}</projects.skip>
       </properties>
       <build>
         <plugins>

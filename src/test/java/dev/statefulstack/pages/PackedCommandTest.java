@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class PackedCommandTest {
 
     /** One process runs them all, with the classes that the archive has. */
     @Test
+    @Tag("exhaustive")
     void everyExampleAndEveryPageRuns() throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Processes.tool("java"),

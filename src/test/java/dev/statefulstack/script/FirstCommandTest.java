@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
@@ -21,6 +22,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * README's first command, in a fresh copy of the project: in the project itself it would compile the classes that the
  * tests are running on. The build says which Maven runs the tests; without one, as in an editor, the test is skipped.
  */
+@Tag("exhaustive")
 class FirstCommandTest {
     private static final Path PROJECT = Path.of("").toAbsolutePath();
 
@@ -32,7 +34,9 @@ class FirstCommandTest {
     @BeforeAll
     static void copyTheProject() throws IOException {
         maven = System.getProperty("maven.home");
-        assumeThat(maven).as("the Maven that runs this test; use mvn verify").isNotNull();
+        assumeThat(maven)
+                .as("the Maven that runs this test; use mvn verify -Pfull")
+                .isNotNull();
         for (String part : List.of("pom.xml", ".mvn", "src/main", "templates", "examples")) {
             copy(PROJECT.resolve(part));
         }
