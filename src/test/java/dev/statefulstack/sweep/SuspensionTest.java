@@ -8,6 +8,7 @@ import dev.statefulstack.internal.ops.daily.Suspensions;
 import dev.statefulstack.internal.ops.gitops.Reconciler;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
 import dev.statefulstack.plan.Labels;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -143,7 +144,7 @@ class SuspensionTest {
                 Reconciled.BEFORE,
                 (before, manifests) -> Procedure.apply("", before, manifests));
         SimulatedCluster cluster = suspended(unchanged, manager, mark);
-        assertThat(Suspensions.read(cluster, "shop").diagnoses())
+        assertThat(Suspensions.diagnose(cluster, "shop", new ArrayList<>()))
                 .hasSize(isOwn ? 1 : 0)
                 .allMatch(text -> text.contains("shop/shop is suspended, because apply of shop/db has not finished"));
 

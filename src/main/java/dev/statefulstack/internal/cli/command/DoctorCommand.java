@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.daily.Suspensions;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
 import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.Question;
@@ -140,6 +141,10 @@ final class DoctorCommand implements Callable<Integer> {
             commands.out.print(KubectlText.inContext(cluster.context(), report.text()));
             Drift drift = Drift.in(objects, file == null ? cluster.kube() : null);
             commands.out.print(drift.text());
+            List<String> suspended = file == null
+                    ? Suspensions.diagnose(cluster.kube(), Objects.requireNonNullElse(namespace, ""), problems)
+                    : List.of();
+            suspended.forEach(commands.out::println);
             for (CertificateExpiry expiry : certificates) {
                 commands.out.println(KubectlText.inContext(cluster.context(), Printable.text(expiry.toString())));
             }
@@ -149,6 +154,7 @@ final class DoctorCommand implements Callable<Integer> {
             }
             return report.isHealthy()
                             && !drift.hasErrors()
+                            && suspended.isEmpty()
                             && certificates.stream().noneMatch(CertificateExpiry::hasExpired)
                     ? 0
                     : 1;

@@ -6,6 +6,7 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -15,7 +16,7 @@ import java.util.List;
  */
 @Internal
 public record Suspensions(List<SuspensionRecord> records, String problem) {
-    public static Suspensions read(Kube kube, String namespace) {
+    static Suspensions read(Kube kube, String namespace) {
         try {
             return new Suspensions(
                     SuspensionRecord.in(kube, namespace).stream()
@@ -27,9 +28,11 @@ public record Suspensions(List<SuspensionRecord> records, String problem) {
         }
     }
 
-    /** Returns a diagnosis of each for {@code doctor}. */
-    public List<String> diagnoses() {
-        return records.stream()
+    /** Returns a diagnosis of each for {@code doctor}, and adds to {@code unseen} if they cannot be read. */
+    public static List<String> diagnose(Kube kube, String namespace, List<String> unseen) {
+        Suspensions found = read(kube, namespace);
+        found.addProblemTo(unseen);
+        return found.records.stream()
                 .map(
                         each -> Printable.line(each.reconciler() + " is suspended, because " + each.command() + " of "
                                         + String.join(", ", each.stacks()) + " has not finished")
@@ -38,10 +41,14 @@ public record Suspensions(List<SuspensionRecord> records, String problem) {
                 .toList();
     }
 
-    void check(LiveStack stack, Findings findings) {
+    private void addProblemTo(Collection<String> unseen) {
         if (!problem.isEmpty()) {
-            findings.unseen.add("whether Argo CD or Flux is suspended: " + problem);
+            unseen.add("whether Argo CD or Flux is suspended: " + problem);
         }
+    }
+
+    void check(LiveStack stack, Findings findings) {
+        addProblemTo(findings.unseen);
         records.stream()
                 .filter(each -> stack.main().stream()
                         .anyMatch(workload ->
