@@ -178,6 +178,16 @@ class FaultSweepTest {
                                 "data moves: another factor",
                                 KAFKA.topic("logs", 1, 1).yaml(),
                                 KAFKA.topic("logs", 1, 3).yaml()),
+                        apply(
+                                "restore a copy",
+                                SAVED.yaml(),
+                                StatefulStack.etcd("copy")
+                                        .namespace("shop")
+                                        .replicas(1)
+                                        .restoredFrom(Backup.toS3("s3://backups/shop", "s3")
+                                                .of("shop", "etcd")
+                                                .at("2020-01-01T00:00:00Z"))
+                                        .yaml()),
                         backups("backup", SAVED.yaml(), Backups::take),
                         backups("restore test", SAVED.yaml(), Backups::test))
                 .filter(procedure -> procedure.name().matches(System.getProperty("sweep.only", ".*")));

@@ -14,7 +14,9 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Task;
 import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ final class StoreJobs {
 
     /** Returns the log of a Job that lists the store. */
     Result list(ListJob.Store store) {
-        String name = uniqueName(reader.name());
+        String name = uniqueName(Task.name(reader.document().stack(), BackupPaths.BACKUP));
         ListJob list = ListJob.of(reader, store, documents, name);
         for (MapNode volume : Nodes.maps(list.pod(), "volumes")) {
             String secret = Nodes.text(volume, "secret", "secretName");
