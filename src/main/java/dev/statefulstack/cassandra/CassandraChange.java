@@ -15,6 +15,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -147,7 +148,9 @@ public final class CassandraChange implements SystemComparison {
         List<Action> commands = new ArrayList<>();
         if (set.after().replicas() > set.before().replicas()) {
             for (String pod : set.before().pods()) {
-                commands.add(nodetool(set, pod, "cleanup").deletingData());
+                commands.add(Nodetool.detached(set.after(), pod, "cleanup")
+                        .deletingData()
+                        .requiring(normalRing(set, pod)));
             }
             return new ScaleContract(
                     Effect.IN_PLACE,
@@ -160,14 +163,7 @@ public final class CassandraChange implements SystemComparison {
                                     "Clean up the data that has moved to the new nodes, on one old node at a time.",
                                     commands));
         }
-        for (String pod : set.removedPods()) {
-            // The server continues when its client is killed, and a second call reports that with exit code 0.
-            commands.add(nodetool(set, pod, "decommission")
-                    .disrupting()
-                    .confirmedBy((Operation.Exec) nodetool(set, pod, "netstats").operation(), "Mode: DECOMMISSIONED")
-                    .repeatedWhile("still decommissioning")
-                    .doneIf("already decommissioned|DECOMMISSIONED state"));
-        }
+        set.removedPods().forEach(pod -> commands.add(decommission(set, pod)));
         Remedy remedy = Remedy.steps()
                 .before(
                         "decommission",
@@ -181,7 +177,33 @@ public final class CassandraChange implements SystemComparison {
                 Effect.AT_RISK,
                 DOWN,
                 "no keyspace's replication factor in this datacenter may exceed the number of remaining nodes",
-                remedy.withoutVolumes(set));
+                remedy.withoutVolumes(set)
+                        .applyRequires(haveLeft(set))
+                        .deletionRequires(normalRing(set, set.before().firstPod())));
+    }
+
+    /** The server continues when its client is killed, and a second call reports that with exit code 0. */
+    private static Action decommission(StatefulSetPair set, String pod) {
+        return Nodetool.detached(set.after(), pod, "decommission")
+                .disrupting()
+                .confirmedBy((Operation.Exec) nodetool(set, pod, "netstats").operation(), "Mode: DECOMMISSIONED")
+                .repeatedWhile("still decommissioning")
+                .doneIf("already decommissioned|DECOMMISSIONED state");
+    }
+
+    /** A decommissioned node that has restarted on an empty volume has joined again. */
+    private static List<Action> haveLeft(StatefulSetPair set) {
+        String peer = set.before().firstPod();
+        return Preconditions.beforeStop(set.before(), set.removedPods(), console -> {
+            set.removedPods().stream()
+                    .filter(pod -> Nodetool.isInRing(console, peer, pod))
+                    .forEach(pod -> console.run(decommission(set, pod)));
+            Nodetool.awaitNormalRing(console, peer);
+        });
+    }
+
+    private static List<Action> normalRing(StatefulSetPair set, String peer) {
+        return Preconditions.ofServers(set.after(), console -> Nodetool.awaitNormalRing(console, peer));
     }
 
     private static Action nodetool(StatefulSetPair set, String pod, String command) {
@@ -330,7 +352,7 @@ public final class CassandraChange implements SystemComparison {
         List<Action> upgrades = new ArrayList<>();
         for (String pod : set.before().pods()) {
             snapshots.add(nodetool(set, pod, "snapshot"));
-            upgrades.add(nodetool(set, pod, "upgradesstables").endingRollback());
+            upgrades.add(Nodetool.detached(set.after(), pod, "upgradesstables").endingRollback());
         }
         Remedy remedy = Remedy.steps()
                 .partOf(ProcedureKind.UPGRADE)

@@ -78,7 +78,7 @@ final class CassandraRebuild implements Rebuild {
     }
 
     private static void repair(Scene scene) {
-        scene.console().say("nodetool repair -full in " + scene.member().name());
-        scene.console().ask(scene.member().exec("sh", "-c", "nodetool repair -full && echo end"), "(?m)^end$");
+        scene.console()
+                .run(Nodetool.detached(scene.member().set(), scene.member().name(), "repair", "-full"));
     }
 }

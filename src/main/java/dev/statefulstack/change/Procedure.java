@@ -243,6 +243,7 @@ final class Procedure {
             Set<Action> then = new LinkedHashSet<>();
             for (Operation.Apply file : files) {
                 boolean deletesData = false;
+                Set<Action> checks = new LinkedHashSet<>();
                 for (Document document : file.documents()) {
                     if (document.placeholders().needDecryption()) {
                         notes.add("Decrypt " + document + " first: kubectl would store its placeholders.");
@@ -255,9 +256,10 @@ final class Procedure {
                         start.addAll(remedy.start());
                         then.addAll(remedy.then());
                         deletesData |= remedy.deletesData();
+                        checks.addAll(remedy.preconditions());
                     }
                 }
-                Action action = new Action(file, null);
+                Action action = new Action(file, null).requiring(List.copyOf(checks));
                 apply.add(deletesData ? action.deletingData() : action);
             }
             List<Action> all = new ArrayList<>(stop);

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.FieldValue;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -46,6 +47,7 @@ public final class Remedy {
     private final Set<Document> servers = new LinkedHashSet<>();
     private final Set<Document> clients = new LinkedHashSet<>();
     private final List<Step> after = new ArrayList<>();
+    private final List<Action> preconditions = new ArrayList<>();
     private final List<Workload> sequential = new ArrayList<>();
     private final Map<Applier.Tool, String> fixes = new EnumMap<>(Applier.Tool.class);
     private Applier.@Nullable Tool preventedBy;
@@ -194,6 +196,28 @@ public final class Remedy {
     public Remedy after(String key, String title, List<Action> commands) {
         after.add(new Step(key, title, commands));
         return this;
+    }
+
+    /** Adds {@link Preconditions} to the apply of the object, such as one that stops members. */
+    public Remedy applyRequires(List<Action> checks) {
+        preconditions.addAll(checks);
+        return this;
+    }
+
+    /** Adds {@link Preconditions} to each action that deletes data, in the {@link #after} steps so far. */
+    public Remedy deletionRequires(List<Action> checks) {
+        after.replaceAll(step -> new Step(
+                step.key(),
+                step.title(),
+                step.actions().stream()
+                        .map(action ->
+                                action.impact() == Action.Impact.DELETES_DATA ? action.requiring(checks) : action)
+                        .toList()));
+        return this;
+    }
+
+    List<Action> preconditions() {
+        return preconditions;
     }
 
     /** Retains the PVCs of a StatefulSet that is deleted. */

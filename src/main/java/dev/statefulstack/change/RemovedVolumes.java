@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.health.Advice;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.HashSet;
@@ -40,8 +41,9 @@ public final class RemovedVolumes {
 
     static List<Action> deletions(Workload set, List<String> pods) {
         return pods.stream()
-                .flatMap(pod -> set.claimsOf(pod).stream())
-                .map(claim -> Actions.deleteClaim(set, claim))
+                .flatMap(pod -> set.claimsOf(pod).stream()
+                        .map(claim -> Actions.deleteClaim(set, claim)
+                                .requiring(List.of(Preconditions.stopped(set, List.of(pod))))))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,17 @@ final class Scaling {
                     List.of(curl(server, "DELETE", "_cluster/voting_config_exclusions", "")));
         }
         remedy.withoutVolumes(set);
+        if (!needsPassword(server)) {
+            // Somebody may have reset the exclusions, and they are safe to repeat.
+            List<Action> exclusions = remedy.before().stream()
+                    .flatMap(step -> step.actions().stream())
+                    .toList();
+            Action hasAllPrimaries =
+                    curl(server, "GET", "_cat/health?h=status", "").repeatedWhile("(?m)^red");
+            remedy.applyRequires(Preconditions.beforeStop(
+                            set.before(), set.removedPods(), console -> exclusions.forEach(console::run)))
+                    .deletionRequires(Preconditions.ofServers(set.before(), console -> console.run(hasAllPrimaries)));
+        }
         boolean half = server.isMasterEligible() && (was - is) * 2 >= was;
         Rule rule = half ? HALF : server.isMasterEligible() ? MASTER : DATA;
         return new ScaleContract(

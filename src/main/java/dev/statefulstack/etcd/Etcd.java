@@ -8,7 +8,9 @@ import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
@@ -21,6 +23,7 @@ import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** The system description of etcd, for the official image. */
@@ -174,12 +177,21 @@ public final class Etcd {
         }
         Server now = SPEC.servers(set.after()).get(0);
         String removed = set.removedPods().get(0);
+        String peer = set.before().firstPod();
+        Action removal = removal(set.before(), now, peer, removed);
+        Consumer<Console> isNoMember = console -> {
+            if (console.ask(etcdctl(peer, now, "member", "list"), ", started, ").contains(", " + removed + ",")) {
+                console.run(removal);
+            }
+        };
         return Remedy.steps()
                 .before(
                         "remove-member",
                         "Remove " + removed + " from the cluster with etcdctl member remove.",
-                        List.of(removal(set.before(), now, set.before().firstPod(), removed)))
-                .withoutVolumes(set);
+                        List.of(removal))
+                .withoutVolumes(set)
+                .applyRequires(Preconditions.beforeStop(set.before(), set.removedPods(), isNoMember))
+                .deletionRequires(Preconditions.ofServers(set.before(), isNoMember));
     }
 
     private static Remedy downgrade(StatefulSetPair set) {

@@ -67,6 +67,11 @@ final class AdminCommands {
                 : "";
     }
 
+    /** Whether {@link #shellFunctions} connect without a person's help. */
+    boolean canLogIn() {
+        return isPlaintext() || !quotedProperties().isEmpty();
+    }
+
     /** Prepends the action that writes the tools' client properties. */
     List<Action> loggedIn(List<Action> actions) {
         List<Action> all = login();

@@ -13,6 +13,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -97,7 +98,11 @@ final class BrokerChange {
                         FEWER,
                         "",
                         decommission(Remedy.steps(), server, set.removedPods(), server, versions)
-                                .withoutVolumes(set));
+                                .withoutVolumes(set)
+                                .applyRequires(EmptyBrokers.precondition(
+                                        server, set.removedPods(), versions.before(), versions))
+                                .deletionRequires(EmptyBrokers.precondition(
+                                        server, set.removedPods(), versions.after(), versions)));
     }
 
     /** Partitions are reassigned before their brokers stop, and a broker can be unregistered only after it has stopped. */
@@ -114,7 +119,9 @@ final class BrokerChange {
         List<Action> unregister = new ArrayList<>();
         for (String pod : pods) {
             unregister.add(tools.call("kafka-cluster", "--id", Integer.toString(leaving.idOfPod(pod)))
-                    .doneIf("not (currently )?registered"));
+                    .doneIf("not (currently )?registered")
+                    .requiring(List.of(Preconditions.stopped(leaving.set(), pods)))
+                    .requiring(EmptyBrokers.precondition(leaving, pods, versions.after(), versions)));
         }
         List<Action> commands = new ArrayList<>(List.of(Actions.gone(leaving.set(), pods)));
         commands.addAll(tools.loggedIn(unregister));
@@ -201,16 +208,18 @@ final class BrokerChange {
                         gone.spot("spec", "replicas"),
                         "removed broker ids: " + ids(old) + "; remaining: " + ids,
                         RemovedVolumes.ofRemovedSet(
-                                decommission(
-                                        Remedy.steps().delete(gone.document()),
-                                        old,
-                                        old.set().pods(),
-                                        staying.get(0),
-                                        versions),
-                                old.set(),
-                                staying.stream()
-                                        .flatMap(each -> each.set().pods().stream())
-                                        .toList()));
+                                        decommission(
+                                                Remedy.steps().delete(gone.document()),
+                                                old,
+                                                old.set().pods(),
+                                                staying.get(0),
+                                                versions),
+                                        old.set(),
+                                        staying.stream()
+                                                .flatMap(each -> each.set().pods().stream())
+                                                .toList())
+                                .deletionRequires(
+                                        EmptyBrokers.precondition(old, old.set().pods(), versions.after(), versions)));
             }
         }
     }

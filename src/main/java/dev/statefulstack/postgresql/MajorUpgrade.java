@@ -10,7 +10,11 @@ import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.FieldValue;
+import dev.statefulstack.internal.model.action.Gauge;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.action.ResourceType;
 import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
@@ -157,13 +161,19 @@ final class MajorUpgrade {
             remedy.justBefore(
                     "upgrade-delete-last-volume",
                     "Delete the last old volume of " + name + ", now that the new backup has its data.",
-                    List.of(deleteVolume(last)));
+                    List.of(deleteVolume(last).requiring(Preconditions.ofServers(set, this::checkPrimaryIsUpgraded))));
         }
         // These can fail for good, which must not hold back the backup or the last member.
         return remedy.after(
                 "upgrade-extensions",
                 "Check the collations of " + name + ", and update its extensions.",
-                List.of(exec("bash", Patroni.FOLDER + "collations.sh"), atPrimary("bash", "-c", UPDATE_EXTENSIONS)));
+                List.of(
+                        exec("bash", Patroni.FOLDER + "collations.sh")
+                                .detached(
+                                        gauge("create_index", "blocks_done || ' blocks, ' || tuples_done || ' rows'")),
+                        atPrimary("bash", "-c", UPDATE_EXTENSIONS)
+                                .detached(gauge(
+                                        "create_index", "blocks_done || ' blocks, ' || tuples_done || ' rows'"))));
     }
 
     private boolean isSynchronous() {
@@ -205,9 +215,13 @@ final class MajorUpgrade {
         List<Action> actions = new ArrayList<>(List.of(jobs.onVolume("start").endingRollback()));
         if (now.variable(Patroni.ETCD) == null) {
             actions.add(Actions.delete(
-                    set.document(), Selection.matching(PatroniChange.selector(now), ResourceType.CONFIG_MAP)));
+                            set.document(), Selection.matching(PatroniChange.selector(now), ResourceType.CONFIG_MAP))
+                    .requiring(List.of(Preconditions.stopped(set, set.pods()))));
         }
-        replicas.stream().skip(1).forEach(pod -> actions.add(deleteVolume(pod)));
+        replicas.stream()
+                .skip(1)
+                .forEach(pod -> actions.add(
+                        deleteVolume(pod).requiring(List.of(Preconditions.of(set, this::checkCopiesRemain)))));
         return actions;
     }
 
@@ -231,7 +245,8 @@ final class MajorUpgrade {
 
     /** From 18 on, pg_upgrade keeps most of the planner's statistics, which a quick first pass would make worse. */
     private List<Action> refresh() {
-        return List.of(atPrimary("vacuumdb", "--all", major < 18 ? "--analyze-in-stages" : "--analyze-only"));
+        return List.of(atPrimary("vacuumdb", "--all", major < 18 ? "--analyze-in-stages" : "--analyze-only")
+                .detached(gauge("analyze", "sample_blks_scanned || ' blocks'")));
     }
 
     /** The backup's scripts record the version, so they are applied first. */
@@ -252,7 +267,36 @@ final class MajorUpgrade {
     }
 
     private Action deleteVolume(String pod) {
-        return Actions.deleteClaim(set, jobs.claim(pod));
+        return Actions.deleteClaim(set, jobs.claim(pod)).requiring(List.of(Preconditions.stopped(set, List.of(pod))));
+    }
+
+    /** No server runs yet, so the evidence is that the upgraded volume and the last old one exist. */
+    private void checkCopiesRemain(Console console) {
+        for (String pod : List.of(set.firstPod(), replicas.get(0))) {
+            if (console.read("pvc/" + jobs.claim(pod))
+                    .filter(claim -> Nodes.find(claim.root(), "metadata", "deletionTimestamp") == null)
+                    .isEmpty()) {
+                throw console.failure(
+                        "the PVC " + jobs.claim(pod)
+                                + " has been deleted, so the other volumes may have the last copy of the data",
+                        "take a snapshot of the remaining volumes, and then do this step by hand");
+            }
+        }
+    }
+
+    private void checkPrimaryIsUpgraded(Console console) {
+        Operation.Exec query = (Operation.Exec)
+                atPrimary("psql", "-XAtc", "SHOW server_version").operation();
+        console.await(() -> console.ask(query, "^\\d").matches("(?s)" + major + "\\D.*")
+                ? ""
+                : "the primary does not run PostgreSQL " + major);
+    }
+
+    /** Reads one of the primary's {@code pg_stat_progress} views. */
+    private Gauge gauge(String view, String counter) {
+        String query = "SELECT 'table ' || relid || ': ' || " + counter + " FROM pg_stat_progress_" + view
+                + " JOIN pg_stat_activity USING (pid) WHERE backend_type = 'client backend' LIMIT 1";
+        return new Gauge(((Operation.Exec) atPrimary("psql", "-XAtc", query).operation()).program(), String::strip);
     }
 
     private Action atPrimary(String... program) {

@@ -9,7 +9,9 @@ import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.action.ResourceType;
 import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** How a change of the manifests affects a Patroni cluster. */
@@ -474,13 +477,17 @@ final class PatroniChange {
         List<String> kept = set.before().pods();
         kept.removeAll(set.removedPods());
         String pod = kept.get(kept.size() - 1);
+        List<Action> switchover = server == null ? List.of() : List.of(keepPrimaryAmong(server, kept));
+        Consumer<Console> primaryStays = console -> switchover.forEach(console::run);
         return Remedy.steps()
                 .before(
                         "switch-over",
                         "If the primary is among the members to be removed, switch over to " + pod
                                 + " with patronictl switchover.",
-                        server == null ? List.of() : List.of(keepPrimaryAmong(server, kept)))
-                .withoutVolumes(set);
+                        switchover)
+                .withoutVolumes(set)
+                .applyRequires(Preconditions.beforeStop(set.before(), set.removedPods(), primaryStays))
+                .deletionRequires(Preconditions.ofServers(set.before(), primaryStays));
     }
 
     /** Switches over to the last of the pods, unless one of them is the primary. */

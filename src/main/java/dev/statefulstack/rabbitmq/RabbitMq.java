@@ -9,7 +9,10 @@ import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -21,6 +24,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -180,29 +184,14 @@ public final class RabbitMq {
      * rabbitmq/rabbitmq-server forget_cluster_node_command.ex, v3.12.14 and v4.3.5.
      */
     private static Remedy shrink(StatefulSetPair set) {
-        List<Action> commands = new ArrayList<>();
-        UnaryOperator<Action> forget = action -> action.deletingData().doneIf("not in the cluster|not_a_cluster_node");
         List<String> removed = set.removedPods();
-        for (String pod : removed) {
-            // With two replicas, both must be running to remove one of them.
-            if (set.after().replicas() == 1 && pod.equals(removed.get(removed.size() - 1))) {
-                commands.addAll(run(
-                        set,
-                        set.before().firstPod(),
-                        Action::disrupting,
-                        "rabbitmq-queues",
-                        "shrink",
-                        node(set.before(), pod)));
-            }
-            commands.addAll(run(set, pod, Action::disrupting, "rabbitmqctl", "stop_app"));
-            commands.addAll(run(
-                    set,
-                    set.before().firstPod(),
-                    forget,
-                    "rabbitmqctl",
-                    "forget_cluster_node",
-                    node(set.before(), pod)));
-        }
+        List<Action> commands =
+                removed.stream().flatMap(pod -> removal(set, pod).stream()).toList();
+        // A forgotten node whose container restarts can join again through peer discovery.
+        Consumer<Console> haveLeft = console -> removed.stream()
+                .filter(pod -> isListed(console, set, "disk_nodes", pod))
+                .forEach(pod -> (isListed(console, set, "running_nodes", pod) ? removal(set, pod) : forget(set, pod))
+                        .forEach(console::run));
         Version version = SPEC.version(set.before());
         boolean isOld = version != null && !version.isAtLeast(Version.of(3, 13, 0));
         return Remedy.steps()
@@ -214,7 +203,55 @@ public final class RabbitMq {
                                                 + " rabbitmq-streams delete_replica STREAM NODE."
                                         : ""),
                         commands)
-                .withoutVolumes(set);
+                .withoutVolumes(set)
+                .applyRequires(Preconditions.beforeStop(set.before(), removed, haveLeft))
+                .deletionRequires(Preconditions.ofServers(set.before(), haveLeft));
+    }
+
+    private static List<Action> removal(StatefulSetPair set, String pod) {
+        List<Action> commands = new ArrayList<>();
+        List<String> removed = set.removedPods();
+        // With two replicas, both must be running to remove one of them.
+        if (set.after().replicas() == 1 && pod.equals(removed.get(removed.size() - 1))) {
+            commands.addAll(run(
+                    set,
+                    set.before().firstPod(),
+                    Action::disrupting,
+                    "rabbitmq-queues",
+                    "shrink",
+                    node(set.before(), pod)));
+        }
+        List<Action> stop = run(set, pod, Action::disrupting, "rabbitmqctl", "stop_app");
+        List<Action> isStopped = Preconditions.ofServers(set.before(), console -> {
+            if (isListed(console, set, "running_nodes", pod)) {
+                stop.forEach(console::run);
+            }
+        });
+        commands.addAll(stop);
+        forget(set, pod).forEach(action -> commands.add(action.requiring(isStopped)));
+        return commands;
+    }
+
+    private static List<Action> forget(StatefulSetPair set, String pod) {
+        return run(
+                set,
+                set.before().firstPod(),
+                action -> action.deletingData().doneIf("not in the cluster|not_a_cluster_node"),
+                "rabbitmqctl",
+                "forget_cluster_node",
+                node(set.before(), pod));
+    }
+
+    /** Whether a list of {@code cluster_status} has the pod's node. */
+    private static boolean isListed(Console console, StatefulSetPair set, String list, String pod) {
+        String items = "\"" + list + "\":\\s*\\[[^]]*";
+        String status = console.ask(
+                new Rebuild.Pod(set.before(), set.before().firstPod())
+                        .exec("rabbitmqctl", "cluster_status", "--formatter", "json"),
+                items + "]");
+        return Pattern.compile(items + "@" + Pattern.quote(pod) + "[.\"]")
+                .matcher(status)
+                .find();
     }
 
     /** Tested on 4.2.5: a renamed node starts without the old one's virtual hosts, queues and policies. */

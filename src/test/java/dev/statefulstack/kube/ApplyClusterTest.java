@@ -30,6 +30,8 @@ class ApplyClusterTest {
             echo "${call//$'\\n'/}" >>calls
             case $call in
               *' exec '*netstats) exit 1 ;;
+              *' detached '*) echo; echo 'detached: 0' ;;
+              *'nodetool status && echo end') echo 'UN  10.0.0.1'; echo end ;;
               *' exec '*) echo done ;;
               *) "$REAL_KUBECTL" "$@" || exit ;;
             esac

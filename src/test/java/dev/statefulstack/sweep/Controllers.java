@@ -35,6 +35,7 @@ record Controllers(Store store, Servers servers) {
     static void setReady(ObjectNode pod, boolean isReady) {
         pod.putObject("status")
                 .put("phase", "Running")
+                .put("podIP", name(pod))
                 .putArray("conditions")
                 .addObject()
                 .put("type", "Ready")

@@ -16,8 +16,7 @@ final class HealthyAnswers {
             return "master0:status=ok,sentinels=3";
         } else if (command.contains("describecluster")) {
             return "UN node\n".repeat(9) + "shop -> Replication class: SimpleStrategy {replication_factor=3}\nend";
-        } else if (command.contains("repair -full && echo end")) {
-            return "end";
+
         } else if (command.contains("_cat/shards?h=index,shard,state,node")) {
             return "orders 0 STARTED search-0\norders 0 STARTED search-1\n{\"cluster_name\":\"search\"}";
         }

@@ -19,6 +19,8 @@ final class SimulatedCluster implements Kube, Timer {
     final Servers servers;
     final Controllers controllers;
     final Witness witness;
+    final Admission admission = new Admission();
+    final Detached detached = new Detached();
 
     private Duration now = Duration.ZERO;
 
@@ -64,6 +66,10 @@ final class SimulatedCluster implements Kube, Timer {
     @Override
     public synchronized Result run(Duration timeout, String input, List<String> words) {
         Arguments call = new Arguments(words);
+        Result ofPreflight = admission.answer(store, call, input);
+        if (ofPreflight != null) {
+            return ofPreflight;
+        }
         return switch (call.verb) {
             case "version" -> ok("Server Version: v1.33.0");
             case "get", "describe" -> JobPods.areSelected(call) ? ok(JobPods.printed(store)) : get(call, input);
@@ -220,6 +226,9 @@ final class SimulatedCluster implements Kube, Timer {
         for (String key : call.keys(store)) {
             if (store.objects.containsKey(key)) {
                 witness.deletes(store.objects.get(key));
+                if (key.startsWith("statefulset/") && !call.option("--cascade").equals("orphan")) {
+                    Controllers.pods(store.objects.get(key)).forEach(pod -> store.objects.remove("pod/" + pod));
+                }
                 if (key.startsWith("persistentvolumeclaim/")) {
                     store.objects.get(key).withObject("/metadata").put("deletionTimestamp", store.time());
                 } else {
@@ -238,8 +247,11 @@ final class SimulatedCluster implements Kube, Timer {
         if (pod == null || !servers.runs(Store.name(pod))) {
             return error("error: unable to upgrade connection: container not found");
         }
-        witness.runs(pod, call.command);
-        return servers.exec(pod, call.command, input);
+        return detached.exec(pod, call.command, now, command -> {
+            witness.runs(pod, command);
+            String evidence = new Evidence(store, servers.membership).answer(pod, command);
+            return evidence == null ? servers.exec(pod, command, input) : ok(evidence);
+        });
     }
 
     private Result await(Arguments call) {

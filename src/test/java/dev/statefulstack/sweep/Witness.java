@@ -79,7 +79,7 @@ final class Witness {
 
     void deletes(ObjectNode object) {
         String key = Store.key(object);
-        if (!OWN.matcher(key).matches()) {
+        if (!OWN.matcher(key).matches() && !key.startsWith("job/statefulstack-probe-")) {
             deleted.add(key);
         }
         if (key.startsWith("statefulset/")) {
@@ -151,8 +151,8 @@ final class Witness {
         store.objects.forEach((key, object) -> {
             // A Lease that a killed run leaves expires, and a finished Job from a CronJob is history.
             boolean isJournal = key.matches(".*/statefulstack-(apply|restart|replace|rebalance|suspended)-.*");
-            boolean isHistory =
-                    key.startsWith("job/") && object.path("metadata").has("ownerReferences");
+            boolean isHistory = key.startsWith("job/statefulstack-probe-")
+                    || (key.startsWith("job/") && object.path("metadata").has("ownerReferences"));
             if (isJournal || !(OWN.matcher(key).matches() || isHistory)) {
                 state.put(key, describe(object));
             }

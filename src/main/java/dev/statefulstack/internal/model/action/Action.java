@@ -42,6 +42,8 @@ public final class Action {
     private String done = "";
     private String pending = "";
     private String failed = "";
+    private List<Action> preconditions = List.of();
+    private @Nullable Gauge gauge;
 
     public Action(Operation operation, @Nullable Document target) {
         this.operation = operation;
@@ -59,6 +61,8 @@ public final class Action {
         copy.done = done;
         copy.pending = pending;
         copy.failed = failed;
+        copy.preconditions = preconditions;
+        copy.gauge = gauge;
         change.accept(copy);
         return copy;
     }
@@ -111,6 +115,25 @@ public final class Action {
     /** Output that matches is a failure, even with exit code 0. */
     public Action failedIf(String regex) {
         return with(operation, copy -> copy.failed = regex);
+    }
+
+    /** Adds {@link Preconditions} that run immediately before it, also after an interruption. {@code plan} does not print them. */
+    public Action requiring(List<Action> checks) {
+        return with(operation, copy -> copy.preconditions = List.copyOf(Actions.concat(preconditions, checks)));
+    }
+
+    /** Marks a program without input that may take hours. It runs in the background of its pod, and survives a dropped connection. */
+    public Action detached(Gauge progress) {
+        return with(operation, copy -> copy.gauge = progress);
+    }
+
+    public List<Action> preconditions() {
+        return preconditions;
+    }
+
+    /** Returns null unless it is {@link #detached}. */
+    public @Nullable Gauge gauge() {
+        return gauge;
     }
 
     public Operation operation() {

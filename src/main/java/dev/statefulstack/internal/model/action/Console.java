@@ -1,6 +1,8 @@
 package dev.statefulstack.internal.model.action;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.Document;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What a system can do in a procedure whose commands depend on the servers' answers. A method that fails ends the procedure. */
@@ -10,11 +12,14 @@ public interface Console {
     long DEFAULT_THROTTLE = 50L << 20;
 
     /**
-     * Runs a program that is safe to repeat, and returns its standard output.
+     * Runs a program that is safe to repeat, and returns its standard output. It tries again if the connection fails.
      *
      * @param complete matches only a whole answer, because kubectl also exits with 0 if a proxy closes its connection
      */
     String ask(Operation.Exec program, String complete);
+
+    /** Reads an object of the stack's namespace, such as {@code pod/db-0}; empty if it does not exist. */
+    Optional<Document> read(String object);
 
     /** Prints an action, and runs it until it has taken effect. */
     void run(Action action);

@@ -242,6 +242,19 @@ public sealed interface Operation {
         }
     }
 
+    /** Rebuilds one member on new volumes, whatever its PVCs are. */
+    record ReplaceMember(Workload set, String pod) implements Operation {
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return new MoveVolumes(set).permissions(namespace);
+        }
+
+        @Override
+        public Action.Impact impact() {
+            return Action.Impact.DELETES_DATA;
+        }
+    }
+
     record Sleep(int seconds) implements Operation {
         @Override
         public List<Permission> permissions(String namespace) {

@@ -85,8 +85,10 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
             return kubectl("", List.of("get", "storageclasses"));
         } else if (operation instanceof Operation.MoveVolumes move) {
             return move.set().pods().stream()
-                    .map(pod -> statefulstack(namespace, List.of("replace", pod, "--delete-data")))
+                    .map(pod -> line(new Operation.ReplaceMember(move.set(), pod), namespace))
                     .collect(Collectors.joining(" && "));
+        } else if (operation instanceof Operation.ReplaceMember replace) {
+            return statefulstack(namespace, List.of("replace", replace.pod(), "--delete-data"));
         } else if (operation instanceof Operation.Sleep sleep) {
             return "sleep " + sleep.seconds();
         }

@@ -62,9 +62,10 @@ final class ActionRunner {
         execs = new ExecRunner(kube, waiter, timeout, redaction);
     }
 
-    /** From now on, each wait also shows the pods of these workloads, and counts them as progress. */
+    /** From now on, each wait also shows the pods of these workloads, and counts them and the bytes that they copy as progress. */
     void watch(List<Document> workloads) {
         watched = workloads;
+        waiter.measure(CopiedBytes.ofUnready(kube, workloads));
     }
 
     /** Runs a kubectl call that only reads, without a line in the progress. */

@@ -104,6 +104,11 @@ public final class Apply {
         survey.missingNamespaces().forEach(namespace -> createNamespace(namespace, session.log));
         planner.checkNewNamespaces(survey.missingNamespaces());
         session.locked(target.namespaces(), () -> {
+            Preflight.check(
+                    session,
+                    proposal.schedule().actionsFrom(proposal.start(), options),
+                    proposal.journal().baseline().objects().documents(),
+                    target.documents());
             suspension.around(
                     session, hasSteps(proposal, secrets), () -> execute(session, proposal, secrets, certificates));
             drift.run(session);

@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.credential.SecretNeeds;
@@ -33,6 +35,15 @@ final class Deliveries {
         this.plan = plan;
         this.manifests = manifests;
         this.running = running;
+    }
+
+    /** Returns the actions of this stage and all later ones. */
+    List<Action> actionsFrom(int stage) {
+        return plan.stages().stream()
+                .skip(stage)
+                .flatMap(each -> of(each).stream())
+                .flatMap(each -> each.actions(Actions.NOW).stream())
+                .toList();
     }
 
     List<Delivery> of(Stage stage) {

@@ -1,7 +1,9 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Gauge;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -43,12 +45,19 @@ final class ExecRunner {
                             exec(action, confirmation.query(), List.of()).out())) {
                 return Outcomes.ALREADY_DONE;
             }
-            Kube.Result result = exec(action, exec, List.of());
+            Gauge gauge = action.gauge();
+            Kube.Result result = gauge == null
+                    ? exec(action, exec, List.of())
+                    : new DetachedRun(kube, action, exec, outcomes, timeout).await(waiter, gauge);
+            if (result.isDisconnected() && !action.pendingPattern().isEmpty()) {
+                // A command that is polled is a wait.
+                throw new UnusableInputException(exec.pod() + " does not answer: " + result.problem());
+            }
             Poll poll = outcomes.outcome(action, result);
             if (!poll.equals(Poll.DONE)) {
                 return poll;
             }
-            boolean isSilent = result.output().isEmpty();
+            boolean isSilent = gauge == null && result.output().isEmpty();
             if (confirmation == null) {
                 // The password on its standard input may be the one that it has just replaced.
                 return isSilent && exec.input().isEmpty()

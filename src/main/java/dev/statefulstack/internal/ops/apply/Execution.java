@@ -148,6 +148,7 @@ final class Execution {
     }
 
     private void perform(Step step, Action action) {
+        action.preconditions().forEach(check -> perform(step, check));
         if (PlanText.checksSecrets(step)) {
             runner.check(action);
         } else if (action.operation() instanceof Operation.Routine routine) {

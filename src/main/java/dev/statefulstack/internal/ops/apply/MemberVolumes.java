@@ -1,16 +1,22 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,9 +35,45 @@ record MemberVolumes(Session session, Workload set, String pod) {
 
     /** Reads those PVCs that exist. */
     List<Document> claims() {
-        return session.kube.get(
+        return claims(session.kube, set, pod);
+    }
+
+    private static List<Document> claims(Kube kube, Workload set, String pod) {
+        return kube.get(
                 set.namespace(),
                 set.claimsOf(pod).stream().map(name -> "pvc/" + name).toArray(String[]::new));
+    }
+
+    /** Returns a warning for each PVC whose successor has another size, as after an expansion by hand. */
+    static List<String> resizes(Kube kube, Workload set, String pod) {
+        List<String> warnings = new ArrayList<>();
+        for (Document claim : claims(kube, set, pod)) {
+            String wanted =
+                    Claims.size(set.claimTemplates().get(set.claimsOf(pod).indexOf(claim.name())));
+            if (!Quantities.isEqual(Claims.size(claim.root()), wanted)) {
+                warnings.add("warning: " + claim.name() + " has " + Claims.size(claim.root())
+                        + ", and the new PVC gets the StatefulSet's " + wanted + ".");
+            }
+        }
+        return warnings;
+    }
+
+    /** Returns how to free the retained disk for a new PVC that has none; empty if all are bound. */
+    String adviceIfPending(Collection<String> retained) {
+        if (claims().stream().noneMatch(claim -> volume(claim).isEmpty())) {
+            return "";
+        }
+        return "\n  fix: the new PVC of " + pod
+                + " is Pending. Add a PV for it. If the old disk is the only one, erase it for reuse; the other members are healthy, and have its data: "
+                + new ShellLine(session.cluster.context(), Redactor::text)
+                        .kubectl(
+                                "",
+                                Actions.concat(
+                                        List.of("patch", "pv"),
+                                        retained.stream()
+                                                .filter(Names::isSubdomain)
+                                                .toList(),
+                                        List.of("-p", "{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Delete\"}}")));
     }
 
     MapNode template(Document claim) {
@@ -53,19 +95,13 @@ record MemberVolumes(Session session, Workload set, String pod) {
             return named;
         }
         List<Document> classes = session.kube.get("", "storageclasses");
-        // Of several default classes, Kubernetes takes the newest.
-        String found = classes.stream()
-                .filter(each -> isDefault
-                        ? Nodes.text(
-                                        each.root(),
-                                        "metadata",
-                                        "annotations",
-                                        "storageclass.kubernetes.io/is-default-class")
-                                .equals("true")
-                        : each.name().equals(named))
-                .max(Comparator.comparing(each -> Nodes.text(each.root(), "metadata", "creationTimestamp")))
-                .map(Document::name)
-                .orElse("");
+        String found = isDefault
+                ? defaultClass(classes)
+                : classes.stream()
+                        .map(Document::name)
+                        .filter(named::equals)
+                        .findFirst()
+                        .orElse("");
         if (found.isEmpty() && !named.equals(present)) {
             throw StoppedException.failed(
                     "the cluster has no " + (isDefault ? "default StorageClass" : "StorageClass " + named)
@@ -73,6 +109,17 @@ record MemberVolumes(Session session, Workload set, String pod) {
                             + classes.stream().map(Document::name).collect(Collectors.joining(", ")));
         }
         return found;
+    }
+
+    /** Returns the name of the default class; empty for none. Of several, Kubernetes takes the newest. */
+    static String defaultClass(List<Document> classes) {
+        return classes.stream()
+                .filter(each -> Nodes.text(
+                                each.root(), "metadata", "annotations", "storageclass.kubernetes.io/is-default-class")
+                        .equals("true"))
+                .max(Comparator.comparing(each -> Nodes.text(each.root(), "metadata", "creationTimestamp")))
+                .map(Document::name)
+                .orElse("");
     }
 
     /** Keeps the PersistentVolume when its PVC is deleted. */
@@ -106,7 +153,7 @@ record MemberVolumes(Session session, Workload set, String pod) {
         return Names.isSubdomain(volume) ? session.kube.get("", "persistentvolume/" + volume) : List.of();
     }
 
-    private static String policy(Document volume) {
+    static String policy(Document volume) {
         return Nodes.text(volume.root(), "spec", "persistentVolumeReclaimPolicy");
     }
 

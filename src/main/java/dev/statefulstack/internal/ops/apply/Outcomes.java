@@ -63,4 +63,11 @@ record Outcomes(UnaryOperator<String> redaction) {
                 .forEach(line -> text.append("\n    ").append(line));
         return text.toString();
     }
+
+    /** Returns as much of the end of a log as {@link #quoted} shows. */
+    static String lastLines(String log) {
+        List<String> lines =
+                log.lines().filter(line -> !line.startsWith("\tat ")).toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - MOST_LINES), lines.size()));
+    }
 }

@@ -34,6 +34,7 @@ public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integ
         }
         Session session = new Session(cluster, List.of(), options, user, out);
         session.locked(List.of(stack.namespace()), () -> {
+            Preflight.check(session, List.of(action), stack);
             StoppedException.within(
                     "stopped: ",
                     "\nRun the same command to continue.",

@@ -18,6 +18,7 @@ import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -60,27 +61,43 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                 console(), new Rebuild.Pod(member(now).set(), pod), member(now).isReady(), others);
     }
 
-    /** Throws unless the new volumes can be created, and have room for the data. A member that is down cannot be measured. */
+    /** Throws unless the new volumes can be created, and have room for the data. For a member that is down, a peer is measured. */
     void checkRoom(MemberVolumes volumes) {
         Rebuild.Scene scene = scene();
         for (Document claim : volumes.claims()) {
             MapNode template = volumes.template(claim);
             long size = bytes(template);
-            if (!volumes.differs(claim) || size >= bytes(claim.root()) || !scene.isUp()) {
+            if (!volumes.differs(claim) || size >= bytes(claim.root())) {
                 continue;
             }
-            long used = Nodes.maps(Server.first(scene.member().set()).container(), "volumeMounts").stream()
+            Rebuild.Scene measured = scene.isUp() ? scene : ofPeer(scene);
+            long used = Nodes.maps(Server.first(measured.member().set()).container(), "volumeMounts").stream()
                     .filter(mount -> Nodes.text(mount, "name").equals(Nodes.text(template, "metadata", "name")))
-                    .mapToLong(mount -> system().rebuild().usedBytes(scene, Nodes.text(mount, "mountPath")))
+                    .mapToLong(mount -> system().rebuild().usedBytes(measured, Nodes.text(mount, "mountPath")))
                     .sum();
             if (used > size / 100 * FULLEST_PERCENT) {
                 throw console()
                         .failure(
                                 claim.name() + " needs " + (used >> 20) + " MiB, which is more than " + FULLEST_PERCENT
                                         + "% of " + Claims.size(template),
-                                "request at least " + (((used * 100 / FULLEST_PERCENT) >> 30) + 1) + "Gi in .storage");
+                                "request at least " + (((used * 100 / FULLEST_PERCENT) >> 30) + 1)
+                                        + "Gi in .storage, such as its present " + Claims.size(claim.root())
+                                        + ", and run statefulstack apply" + (scene.isUp() ? "" : " --repair"));
             }
         }
+    }
+
+    /** Returns the scene of a ready member, of the same StatefulSet if it has one. */
+    private Rebuild.Scene ofPeer(Rebuild.Scene scene) {
+        LiveStack.Member peer = stack.now().members().stream()
+                .filter(LiveStack.Member::isReady)
+                .max(Comparator.comparing(
+                        each -> each.set().name().equals(scene.member().set().name())))
+                .orElseThrow(() -> console()
+                        .failure(
+                                "no member is ready, so the size of the data is unknown",
+                                "make the other members healthy first"));
+        return new RebuildChecks(session, stack, peer.name()).scene();
     }
 
     private static long bytes(MapNode claim) {
@@ -183,14 +200,30 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
     }
 
     /** Waits until the new member has caught up. A system that has lost data may stay degraded as a whole. */
-    void awaitCaughtUp(boolean hasLostData) {
-        console().await(() -> {
-            LiveStack.Member member = member(stack.now());
-            return member.isReady() ? "" : pod + ": " + member.state();
-        });
-        stack.awaitAvailable(session);
-        awaitLog(List.of(pod));
-        system().rebuild().awaitData(scene());
+    void awaitCaughtUp(boolean hasLostData, Collection<String> retained) {
+        try {
+            awaitCaughtUp(hasLostData);
+        } catch (StoppedException stuck) {
+            String advice = hasLostData
+                    ? ""
+                    : new MemberVolumes(session, member(stack.found()).set(), pod).adviceIfPending(retained);
+            throw advice.isEmpty() || !problem(pod, Guard.Scope.MEMBERS).isEmpty()
+                    ? stuck
+                    : StoppedException.failedIn(stuck.namespaces(), stuck.getMessage() + advice);
+        }
+    }
+
+    private void awaitCaughtUp(boolean hasLostData) {
+        session.waiter.measuring(
+                CopiedBytes.of(session.kube, member(stack.found()).set(), pod), () -> {
+                    console().await(() -> {
+                        LiveStack.Member member = member(stack.now());
+                        return member.isReady() ? "" : pod + ": " + member.state();
+                    });
+                    stack.awaitAvailable(session);
+                    awaitLog(List.of(pod));
+                    system().rebuild().awaitData(scene());
+                });
         // The status omits the problem: a lag differs in each answer, and would count as progress.
         console()
                 .await(() -> problem("", hasLostData ? Guard.Scope.MEMBERS : Guard.Scope.ALL)

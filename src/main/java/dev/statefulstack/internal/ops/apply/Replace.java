@@ -3,7 +3,9 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -43,6 +45,7 @@ public final class Replace {
         }
         out.println(Printable.line("Replacement in " + found + ": if the other members have its data, delete " + pod
                 + " and " + String.join(", ", member.set().claimsOf(pod)) + "."));
+        MemberVolumes.resizes(cluster.kube(), member.set(), pod).forEach(out::println);
         out.println("It copies the data to a new volume. The old PV stays until it has caught up.");
         out.flush();
         if (!options.deletesData()) {
@@ -54,6 +57,8 @@ public final class Replace {
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
         session.locked(List.of(found.namespace()), () -> {
+            Preflight.check(
+                    session, List.of(Actions.of(member.set(), new Operation.ReplaceMember(member.set(), pod))), found);
             StoppedException.within(
                     "stopped: ",
                     "\nRun the same command to continue.",

@@ -79,7 +79,7 @@ final class Replacement {
         }
         boolean hasLostData = !console.recall(LOSS).isEmpty();
         console.say("waiting until " + pod + " has caught up");
-        checks.awaitCaughtUp(hasLostData);
+        checks.awaitCaughtUp(hasLostData, old.values());
         old.values().forEach(volume -> volumes.release(volume, hasLostData));
         session.lock.check();
         notes(stack).delete();

@@ -127,6 +127,12 @@ public final class RollingRestart {
 
     private void execute(Notes journal) {
         stack.check(stack.now(), session.options);
+        Preflight.check(
+                session,
+                among(stack.found(), old).stream()
+                        .flatMap(member -> Actions.replace(member.set(), List.of(member.name())).stream())
+                        .toList(),
+                stack.found());
         boolean isSaved = false;
         for (List<Member> left = among(stack.now(), old); !left.isEmpty(); left = among(stack.now(), old)) {
             Member next = next(left);

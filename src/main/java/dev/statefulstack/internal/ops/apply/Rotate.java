@@ -120,6 +120,11 @@ public final class Rotate {
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
         session.locked(plan.namespaces(), () -> {
+            Preflight.check(
+                    session,
+                    deliveries.actionsFrom(earlier == null ? 0 : earlier.stage()),
+                    target.documents(),
+                    target.documents());
             suspension.around(session, true, () -> execute(session, values, deliveries, pauses));
             // Last, so that a run that only has to resume Argo CD or Flux begins no second rotation.
             session.lock.check();

@@ -152,6 +152,19 @@ final class Schedule {
         return start;
     }
 
+    /** Returns the actions from this position on, without those of skipped steps. */
+    List<Action> actionsFrom(Position start, Options options) {
+        List<Action> actions = new ArrayList<>();
+        for (int step = start.step(); step < steps.size(); step++) {
+            List<Action> all =
+                    isDone(step, options) ? List.of() : steps.get(step).actions();
+            all.stream()
+                    .skip(step == start.step() ? Math.max(0, start.action()) : 0)
+                    .forEach(actions::add);
+        }
+        return actions;
+    }
+
     /** The manifests that are new or differ. */
     List<Document> applied() {
         return appliedBefore(Position.before(steps.size()));

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -13,10 +14,14 @@ import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Runs a system's own procedure in a session. */
 record SessionConsole(Session session, Notes notes) implements Console {
+    /** The pauses double, and add up to 45 seconds. */
+    private static final int RECONNECTS = 4;
+
     /** Runs a routine, and forgets its notes when it has finished. */
     static void run(Session session, Action action, Operation.Routine routine) {
         Notes notes = Notes.of(
@@ -31,16 +36,35 @@ record SessionConsole(Session session, Notes notes) implements Console {
     @Override
     public String ask(Operation.Exec program, String complete) {
         session.lock.check();
-        Kube.Result result = session.kube.run(
-                session.options.timeout(),
-                String.join("\n", program.input()),
-                Kube.in(notes.namespace(), program.arguments()));
+        Kube.Result result = exec(program);
+        for (int i = 0; i < RECONNECTS && isDropped(result, complete); i++) {
+            session.cluster.timer().sleep(Waiter.POLL.multipliedBy(1L << i));
+            session.lock.check();
+            result = exec(program);
+        }
         if (!result.isSuccess() || !Outcomes.matches(complete, result.out())) {
             throw new UnusableInputException("a command in " + program.pod() + " gave no complete answer:"
                     + new Outcomes(Redactor::text).quoted(result.problem() + "\n" + result.out())
                     + (result.isUnfinished() ? "\n  fix: if it needs more time, add a flag such as --timeout 6h" : ""));
         }
         return result.out();
+    }
+
+    private Kube.Result exec(Operation.Exec program) {
+        return session.kube.run(
+                session.options.timeout(),
+                String.join("\n", program.input()),
+                Kube.in(notes.namespace(), program.arguments()));
+    }
+
+    /** Whether the connection has failed, rather than the program or its pod. */
+    private static boolean isDropped(Kube.Result result, String complete) {
+        return result.isSuccess() ? !Outcomes.matches(complete, result.out()) : result.isDisconnected();
+    }
+
+    @Override
+    public Optional<Document> read(String object) {
+        return session.kube.get(notes.namespace(), object).stream().findFirst();
     }
 
     @Override
@@ -50,19 +74,10 @@ record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public void await(Supplier<String> status) {
-        boolean[] hasFailed = {false};
+
         session.waiter.until(session.options.timeout(), List.of(notes.namespace()), () -> {
-            try {
-                String text = status.get();
-                return new Waiter.Poll(text.isEmpty(), text);
-            } catch (UnusableInputException unknown) {
-                if (!hasFailed[0]) {
-                    String.valueOf(unknown.getMessage()).lines().forEach(this::say);
-                }
-                hasFailed[0] = true;
-                // An error with a time in it would count as progress.
-                return Waiter.Poll.pending("no answer yet");
-            }
+            String text = status.get();
+            return new Waiter.Poll(text.isEmpty(), text);
         });
     }
 

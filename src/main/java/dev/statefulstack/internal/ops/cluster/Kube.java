@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /**
  * The kubectl client of all commands, in one context. Every call has a timeout. A {@link Read} tells absent from unknown, and a
@@ -23,6 +24,8 @@ public interface Kube {
     /** The exit code and the output of one call. */
     record Result(int exitCode, String out, String err) {
         private static final int NO_EXIT = -1;
+        private static final Pattern DISCONNECTED = Pattern.compile(
+                "Unable to connect|connection to the server|connection (reset|refused|lost)|error dialing backend|EOF|i/o timeout|websocket: close|Error from server: etcdserver|ServiceUnavailable|TooManyRequests");
 
         /** Returns the result of a kubectl that timed out, or could not be started. */
         public static Result unfinished(String why) {
@@ -44,6 +47,13 @@ public interface Kube {
         /** Whether the user lacks a permission, so that another try is useless. */
         public boolean isForbidden() {
             return !isSuccess() && err.contains("(Forbidden)");
+        }
+
+        /** Whether kubectl has lost or not got its connection, so that another try may work. */
+        public boolean isDisconnected() {
+            return !isSuccess()
+                    && !err.contains("command terminated with exit code")
+                    && DISCONNECTED.matcher(err).find();
         }
 
         public String output() {

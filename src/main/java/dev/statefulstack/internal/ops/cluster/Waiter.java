@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,6 +27,12 @@ public final class Waiter {
     /** Nobody should watch a pod that cannot start until the timeout, without being told why. */
     private static final Duration SUSPICIOUS = Duration.ofMinutes(3);
 
+    /** A measurement runs programs in pods, so it is rarer than a poll. */
+    private static final Duration MEASURING = Duration.ofSeconds(20);
+
+    /** The status omits the error: one with a time in it would count as progress. */
+    private static final String NO_ANSWER = "no answer yet";
+
     public record Poll(boolean isDone, String status) {
         public static final Poll DONE = new Poll(true, "");
 
@@ -40,6 +47,7 @@ public final class Waiter {
     private final Timer timer;
     private final ProgressLog log;
     private final Consumer<String> doctor;
+    private Supplier<String> meter = () -> "";
 
     /** @param doctor prints the diagnosis of a namespace */
     public Waiter(Kube kube, Timer timer, ProgressLog log, Consumer<String> doctor) {
@@ -50,20 +58,54 @@ public final class Waiter {
         jobs = new ReconcileWatch(kube, timer);
     }
 
+    /**
+     * From now on, asks the meter whenever a wait's status stands still.
+     *
+     * @param next returns what has advanced since its last call, which counts as progress; empty for nothing
+     */
+    public void measure(Supplier<String> next) {
+        meter = next;
+    }
+
+    /** Like {@link #measure}, for the waits of some work only. */
+    public void measuring(Supplier<String> next, Runnable work) {
+        Supplier<String> former = meter;
+        meter = next;
+        try {
+            work.run();
+        } finally {
+            meter = former;
+        }
+    }
+
+    /** Polls until the condition holds. A read that fails is repeated, unless the user lacks the permission. */
     public void until(Duration timeout, List<String> namespaces, Supplier<Poll> condition) {
         Set<String> seen = new HashSet<>();
         Duration since = timer.now();
+        Duration measured = since;
+        Duration period = Collections.min(List.of(MEASURING, timeout.dividedBy(3)));
+        String reading = "";
         boolean isDiagnosed = false;
         while (true) {
-            Poll poll = condition.get();
+            Poll poll = look(condition, !seen.contains(NO_ANSWER));
+            boolean isProgress = seen.add(poll.status());
+            if (isProgress || poll.isDone()) {
+                reading = "";
+                measured = timer.now();
+            } else if (timer.hasPassed(period, measured)) {
+                String advance = meter.get();
+                isProgress = !advance.isEmpty();
+                reading = isProgress ? "; " + advance : reading;
+                measured = timer.now();
+            }
             if (!poll.status().isEmpty()) {
-                log.status(poll.status());
+                log.status(poll.status() + reading);
             }
             if (poll.isDone()) {
                 log.endStatus();
                 return;
             }
-            if (seen.add(poll.status())) {
+            if (isProgress) {
                 since = timer.now();
             } else if (timer.hasPassed(timeout, since)) {
                 throw StoppedException.failedIn(
@@ -74,6 +116,21 @@ public final class Waiter {
                 namespaces.forEach(doctor);
             }
             timer.sleep(POLL);
+        }
+    }
+
+    private Poll look(Supplier<Poll> condition, boolean showsError) {
+        try {
+            return condition.get();
+        } catch (UnusableInputException unknown) {
+            String message = String.valueOf(unknown.getMessage());
+            if (message.contains("(Forbidden)")) {
+                throw unknown;
+            }
+            if (showsError) {
+                message.lines().forEach(log::line);
+            }
+            return Poll.pending(NO_ANSWER);
         }
     }
 

@@ -97,7 +97,9 @@ class ActionRunnerTest {
     void aDecommissionThatAKilledRunStartedIsAwaited() {
         CassandraStack ring = StatefulStack.cassandra("ring").namespace("shop").initialReplicas(3);
         cluster.answers(
-                "decommission", ok("This node is still decommissioning."), ok("Node was already decommissioned."));
+                "decommission",
+                ok("This node is still decommissioning.\ndetached: 0"),
+                ok("Node was already decommissioned.\ndetached: 0"));
         run(ring.replicas(4).yaml(), ring.replicas(3).yaml(), "decommission");
         assertThat(cluster.calls)
                 .filteredOn(call -> call.contains("decommission"))

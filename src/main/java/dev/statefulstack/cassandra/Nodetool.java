@@ -1,0 +1,89 @@
+package dev.statefulstack.cassandra;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Gauge;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the long commands of {@code nodetool}, and reads its view of the ring. */
+final class Nodetool {
+    private static final Pattern STREAM =
+            Pattern.compile("(?<total>\\d{1,18}) bytes total\\. Already \\w+ \\d+ files.*?, (?<done>\\d{1,18}) bytes");
+
+    /** A row of {@code compactionstats}. Ordinary compactions run at any time, so they are no progress. */
+    private static final Pattern TASK = Pattern.compile(
+            "(?:Cleanup|Validation|Upgrade sstables) +\\S+ +\\S+ +(?<done>\\d{1,18}) +(?<total>\\d{1,18}) +bytes");
+
+    /** A row of {@code status}: the state and the address. */
+    private static final Pattern NODE = Pattern.compile("(?m)^([UD?][NLJM]) +(\\S+)");
+
+    private Nodetool() {}
+
+    /** Returns a command that streams or rewrites a node's data. */
+    static Action detached(Workload set, String pod, String... arguments) {
+        return Actions.of(set, exec(pod, Actions.concat(List.of("nodetool"), List.of(arguments))))
+                .detached(new Gauge(
+                        List.of("sh", "-c", "nodetool netstats; nodetool compactionstats"), Nodetool::progress));
+    }
+
+    private static Operation.Exec exec(String pod, List<String> program) {
+        return new Operation.Exec(pod, CassandraPlanner.CONTAINER, program, List.of());
+    }
+
+    static String progress(String statistics) {
+        return Stream.of(sum("streamed", STREAM.matcher(statistics)), sum("processed", TASK.matcher(statistics)))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String sum(String verb, Matcher rows) {
+        long done = 0;
+        long total = 0;
+        while (rows.find()) {
+            done += Long.parseLong(rows.group("done"));
+            total += Long.parseLong(rows.group("total"));
+        }
+        return total == 0 ? "" : verb + " " + Counts.bytes(done) + " of " + Counts.bytes(total);
+    }
+
+    private static List<MatchResult> ring(Console console, String peer) {
+        String status = console.ask(exec(peer, List.of("sh", "-c", "nodetool status && echo end")), "(?ms)^UN .*^end$");
+        return NODE.matcher(status).results().toList();
+    }
+
+    /** Waits until no node is down, joining or leaving. A node that has stopped without a decommission is down. */
+    static void awaitNormalRing(Console console, String peer) {
+        console.await(() -> ring(console, peer).stream()
+                .filter(node -> !node.group(1).equals("UN"))
+                .map(node -> "nodetool status shows " + node.group(2) + " as " + node.group(1))
+                .findFirst()
+                .orElse(""));
+    }
+
+    /** Whether the peer sees a running node at the pod's address. */
+    static boolean isInRing(Console console, String peer, String pod) {
+        String address = console.read("pod/" + pod)
+                .map(live -> Nodes.text(live.root(), "status", "podIP"))
+                .orElse("");
+        return ring(console, peer).stream()
+                .anyMatch(node ->
+                        node.group(1).startsWith("U") && groups(node.group(2)).equals(groups(address)));
+    }
+
+    /** Kubernetes abbreviates the zeros of an IPv6 address, and Cassandra does not. */
+    private static List<String> groups(String address) {
+        return Stream.of(address.split(":", -1))
+                .filter(group -> !group.matches("0*"))
+                .toList();
+    }
+}

@@ -1,0 +1,135 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Read;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.redact.Redactor;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds before a procedure's first write what would stop it halfway. It checks, in this order:
+ *
+ * <ol>
+ *   <li>the user's permissions;
+ *   <li>ResourceQuotas, and whether new volumes can be had;
+ *   <li>with a probe pod, whether new images can be pulled, and a new StorageClass provisions.
+ * </ol>
+ *
+ * <p>It compares the remaining actions with the live cluster, so it also suits a procedure that continues. A check that the user may not
+ * run is a warning.
+ */
+final class Preflight {
+    final Session session;
+    final List<Action> actions;
+    final List<Document> before;
+    final List<Document> after;
+    private final Set<String> obstacles = new LinkedHashSet<>();
+    private final Map<List<String>, Optional<List<Document>>> lists = new HashMap<>();
+
+    private Preflight(Session session, List<Action> actions, List<Document> before, List<Document> after) {
+        this.session = session;
+        this.actions = actions.stream().filter(action -> !action.isManual()).toList();
+        this.before = before;
+        this.after = after;
+    }
+
+    /**
+     * Throws {@link StoppedException} if the actions cannot finish. An install or a plain change costs no kubectl call.
+     *
+     * @param actions those that have yet to run, in order
+     * @param before the former manifests
+     * @param after the new manifests
+     */
+    static void check(Session session, List<Action> actions, List<Document> before, List<Document> after) {
+        Preflight preflight = new Preflight(session, actions, before, after);
+        if (preflight.actions.stream().anyMatch(Preflight::marksProcedure)) {
+            StoppedException.within("the preflight check has failed, so no step was run: ", "", preflight::run);
+        }
+    }
+
+    /** The same for a command that changes no manifest. */
+    static void check(Session session, List<Action> actions, LiveStack stack) {
+        List<Document> live = stack.sets().stream().map(Workload::document).toList();
+        check(session, actions, live, live);
+    }
+
+    /** Whether the action does more than apply, prune or await objects. */
+    static boolean marksProcedure(Action action) {
+        Operation operation = action.operation();
+        return action.impact() != Action.Impact.NONE
+                || operation instanceof Operation.InPod
+                || operation instanceof Operation.Routine
+                || operation instanceof Operation.RunJob
+                || operation instanceof Operation.AwaitCapacity
+                || operation instanceof Write.CreateJob
+                || operation instanceof Write.Scale;
+    }
+
+    private void run() {
+        new AccessCheck(this).run();
+        stopAtObstacles();
+        List<NewVolume> volumes = NewVolume.of(this);
+        new VolumeCheck(this).run(volumes);
+        namespaces().forEach(namespace -> new QuotaCheck(this, namespace).run(volumes));
+        stopAtObstacles();
+        ProbeJob.of(this, volumes).forEach(probe -> new ProbeRun(this, probe).run());
+        stopAtObstacles();
+    }
+
+    private void stopAtObstacles() {
+        if (!obstacles.isEmpty()) {
+            throw StoppedException.failed(String.join("\n", obstacles));
+        }
+    }
+
+    List<String> namespaces() {
+        return actions.stream()
+                .filter(action -> marksProcedure(action) && action.target() != null)
+                .map(Action::namespace)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the manifests that the actions apply. */
+    List<Document> applied() {
+        return Schedule.applied(actions);
+    }
+
+    Optional<Document> former(Document manifest) {
+        return before.stream()
+                .filter(each -> AppliedManifest.isSame(each, manifest))
+                .findFirst();
+    }
+
+    void refuse(String what, String fix) {
+        obstacles.add(Redactor.text(what) + "\n  fix: " + KubectlText.inContext(session.cluster.context(), fix));
+    }
+
+    void warn(String text) {
+        session.log.heading("warning: " + Redactor.text(text));
+    }
+
+    /** Lists objects, once for all checks. If the user may not, it warns, and returns nothing. */
+    Optional<List<Document>> list(String namespace, String resource) {
+        return lists.computeIfAbsent(List.of(namespace, resource), key -> {
+            Read read = session.kube.read(namespace, resource).orThrowUnlessForbidden(resource);
+            if (read.isUnknown()) {
+                warn("the preflight check skips " + resource + ", because you may not list them");
+                return Optional.empty();
+            }
+            return Optional.of(read.documents());
+        });
+    }
+}
