@@ -356,7 +356,7 @@ public class PlanCommandTest {
                 .startsWith(
                         "<!-- statefulstack plan -->\n### plan: 1 rejected\n\n**This change can be applied in 2 steps.")
                 .contains("\n| | what | why |\n")
-                .contains("| **rejected** | StatefulSet production/db<br>", "<details><summary>What to do: ")
+                .contains("| **needs steps** | StatefulSet production/db<br>", "<details><summary>What to do: ")
                 .contains("   ```sh\n   kubectl -n production ");
     }
 

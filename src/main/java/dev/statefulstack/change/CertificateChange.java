@@ -47,8 +47,8 @@ public final class CertificateChange {
                         Effect.IN_PLACE,
                         NAMES,
                         versions.pairOf(server.document()).spot(),
-                        "the certificate in the Secret " + need + " needs new names: " + String.join(", ", added),
-                        "renew the certificate before the rollout. statefulstack apply does that for one from the stack's CA;"
+                        "the certificate in the Secret " + need + " must also cover: " + String.join(", ", added),
+                        "if it lacks these names, renew it before the rollout. statefulstack apply does that for one from the stack's CA;"
                                 + " with another tool, first run statefulstack secrets --renew with the new manifests");
             }
         }

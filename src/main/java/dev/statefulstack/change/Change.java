@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -115,6 +116,8 @@ public final class Change {
         }
         MovedClients.check(before.documents(), versions, verdicts);
         EnvironmentChange.reportAdopted(versions, verdicts);
+        ExternalAddressChange.check(versions, systems, verdicts);
+        LostClients.check(versions, verdicts);
         DevelopmentChange.check(versions, verdicts);
         SecurePhaseChange.check(versions, systems, verdicts);
         SecurityChange.check(versions, verdicts);
@@ -214,8 +217,7 @@ public final class Change {
 
     /** Returns the plan with commands that name this kubectl context. */
     public Change inContext(String context) {
-        String program = new ShellLine(context, redactor::message).program();
-        String notes = hint.replace("kubectl -n ", program + " -n ");
+        String notes = KubectlText.inContext(context, hint);
         return new Change(verdicts, applied, leftAlone, notes, applier, skippedFiles, redactor, context, stacks);
     }
 
@@ -251,6 +253,8 @@ public final class Change {
                 ServiceLeft.class,
                 RemovalRisks.class,
                 MovedClients.class,
+                ExternalAddressChange.class,
+                LostClients.class,
                 EnvironmentChange.class,
                 Applier.class,
                 ClusterState.class,

@@ -2,6 +2,8 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +26,12 @@ final class ClusterState {
                     + " cannot",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go processReplica, updateStatefulSet");
 
+    static final Rule ADOPTS = Rule.warning(
+            "sts-adopts-pods",
+            "their StatefulSet was deleted without them, so the plan cannot show what changes; pods that differ from the manifest restart one at a time",
+            "statefulstack");
+
+    private final List<Document> created = new ArrayList<>();
     private final List<Document> before = new ArrayList<>();
     private final List<Document> after = new ArrayList<>();
     private final Set<String> unknown = new LinkedHashSet<>();
@@ -65,6 +73,7 @@ final class ClusterState {
                 after.add(fresh);
                 kept.add(new Kept(object, same, fresh));
             } else if (fresh != null && (live.isComplete() || kinds.contains(fresh.kind()))) {
+                created.add(fresh);
                 after.add(fresh);
             } else if (fresh != null) {
                 unknown.add(fresh.kind());
@@ -106,7 +115,7 @@ final class ClusterState {
         Set<String> others = unlisted.otherStacks();
         if (!others.isEmpty() && !isPart) {
             hint.add("note: the cluster also has stacks that are not in these manifests: " + String.join(", ", others)
-                    + ". Delete them if you removed them.");
+                    + ". They stay as they are.");
         }
         if (!unused.isEmpty()) {
             hint.add(unused);
@@ -116,6 +125,7 @@ final class ClusterState {
 
     /** Reports drift from the last applied manifests, and pods that block a rollout. */
     void check(Verdicts verdicts) {
+        Workload.statefulSetsIn(created).forEach(set -> checkOrphans(set, verdicts));
         for (Kept each : kept) {
             StoredObject object = each.object();
             if (StuckPods.mayExist(object.document())) {
@@ -154,6 +164,29 @@ final class ClusterState {
                                         ? "; if an autoscaler sets the replicas, remove them from the manifests"
                                         : ""));
             }
+        }
+    }
+
+    private void checkOrphans(Workload set, Verdicts verdicts) {
+        List<String> orphans = set.pods().stream()
+                .map(name -> pods.get(set.namespace() + "/" + name))
+                .filter(pod -> pod != null
+                        && Nodes.items(pod.root(), "metadata", "ownerReferences")
+                                .isEmpty()
+                        && Nodes.text(pod.root(), "metadata", "deletionTimestamp")
+                                .isEmpty()
+                        && Workload.selects(
+                                Nodes.strings(set.document().root(), "spec", "selector", "matchLabels"),
+                                Nodes.strings(pod.root(), "metadata", "labels")))
+                .map(Document::name)
+                .sorted()
+                .toList();
+        if (!orphans.isEmpty()) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    ADOPTS,
+                    new Pair(null, set.document()).spot(),
+                    "it adopts the running pods " + Overview.list(orphans));
         }
     }
 

@@ -62,8 +62,8 @@ final class MarkdownReport {
         out.append("| | what | why |\n|---|---|---|\n");
         Set<Rule> explained = new HashSet<>();
         for (Verdict verdict : risks.subList(0, Math.min(Overview.MAX_ITEMS, risks.size()))) {
-            String why = explained.add(verdict.rule()) ? verdict.rule().why() : "see " + verdict.id() + " above";
-            out.append("| **").append(verdict.effect()).append("** | ");
+            String why = explained.add(verdict.rule()) ? verdict.why() : "see " + verdict.id() + " above";
+            out.append("| **").append(verdict.label()).append("** | ");
             out.append(text(verdict.spot().object().title())).append("<br>");
             out.append(text(verdict.what())).append(" [").append(verdict.id()).append("] | ");
             out.append(text(why)).append(" |\n");

@@ -223,7 +223,7 @@ public final class PlanText {
     /** @param isExplained whether it is the first of its rule; the others are shorter */
     private String risk(Verdict risk, boolean isExplained) {
         boolean isNamed = Effect.FAILING.contains(risk.effect()) || risk.effect() == Effect.EDITED;
-        String effect = isNamed ? risk.effect().toString() : "warning";
+        String effect = isNamed ? risk.label() : "warning";
         String path = risk.spot().path();
         StringBuilder out = new StringBuilder(Wrapping.lines(
                 "  ",
@@ -242,7 +242,7 @@ public final class PlanText {
                     .append('\n');
         }
         if (isExplained) {
-            out.append(Wrapping.lines("    why: ", 6, risk.rule().why()));
+            out.append(Wrapping.lines("    why: ", 6, risk.why()));
         }
         // The fix of a verdict that blocks the change is one of the steps.
         if (!risk.remedy().fix().isEmpty() && !risk.blocksApply()) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A NetworkPolicy's rules have no names and no order, so they are compared by the traffic that they allow. */
 final class PolicyChange {
     private static final String WELL_KNOWN = "app.kubernetes.io/";
-    private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
+    static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
 
     private PolicyChange() {}
 
@@ -62,7 +62,7 @@ final class PolicyChange {
         return traffic;
     }
 
-    private static String port(MapNode port) {
+    static String port(MapNode port) {
         String protocol = Nodes.text(port, "protocol");
         String first = Nodes.text(port, "port");
         String last = Nodes.text(port, "endPort");
@@ -73,7 +73,7 @@ final class PolicyChange {
                 + (protocol.isEmpty() || protocol.equals("TCP") ? "" : "/" + protocol);
     }
 
-    private static String peer(MapNode peer) {
+    static String peer(MapNode peer) {
         if (peer.get("ipBlock") instanceof MapNode block) {
             String except =
                     Nodes.items(block, "except").stream().map(Nodes::text).collect(Collectors.joining(", "));
@@ -94,7 +94,7 @@ final class PolicyChange {
     }
 
     /** As kubectl takes it, but {@code app.kubernetes.io/name} is {@code .../name}. */
-    private static String selector(@Nullable Node selector) {
+    static String selector(@Nullable Node selector) {
         StringJoiner terms = new StringJoiner(",");
         new TreeMap<>(Nodes.strings(selector, "matchLabels"))
                 .forEach((key, value) -> terms.add(key.replace(WELL_KNOWN, ".../") + "=" + value));

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.FieldValue;
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -304,7 +305,7 @@ public final class Remedy {
         shell = printer;
         UnaryOperator<String> redaction = printer.redaction();
         // A command in a fix must reach the same cluster as the steps.
-        fix = redaction.apply(fix).replace("kubectl -n ", printer.program() + " -n ");
+        fix = KubectlText.inContext(printer.context(), redaction.apply(fix));
         fixes.replaceAll((tool, instead) -> redaction.apply(instead));
         notes.replaceAll(redaction);
         UnaryOperator<Step> redacted = step -> new Step(step.key(), redaction.apply(step.title()), step.actions());

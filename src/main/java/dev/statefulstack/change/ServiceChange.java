@@ -319,6 +319,11 @@ final class ServiceChange {
             allocated(difference, "clients of a headless Service connect to the pod's port directly");
         } else if (difference.after() == null && isPort(difference)) {
             closed(difference);
+        } else if (field.equals("nodePort")
+                && difference.before() != null
+                && difference.after() != null
+                && !after.isGenerated()) {
+            subject.add(Effect.IN_PLACE, ExternalAddressChange.MOVED, difference, difference.values());
         } else {
             allocated(difference, "");
         }

@@ -8,10 +8,11 @@ import dev.statefulstack.plan.SecureState;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Names what differs between two versions of a stack that has pods in both. */
+/** Names what differs between two versions of a stack that exists in both. */
 final class StackDifferences {
     /** The fields that only hold others. */
     private static final List<String> PARENTS = List.of("spec", "template", "metadata", "containers", "initContainers");
@@ -43,6 +44,24 @@ final class StackDifferences {
         return List.copyOf(items);
     }
 
+    /** What a change does besides stopping the stack. The pods get it all at once when they start again. */
+    static List<String> besidesStop(StackVersion old, StackVersion now, List<Verdict> verdicts) {
+        Set<String> items = facts(old, now);
+        if (items.isEmpty()) {
+            verdicts.stream()
+                    .map(verdict -> verdict.spot().object())
+                    .distinct()
+                    .filter(pair -> pair.isKept() && StackVersion.runsPods(pair.document()))
+                    .flatMap(pair ->
+                            Comparison.of(Objects.requireNonNull(pair.before()), pair.document()).found().stream())
+                    .filter(difference -> difference.startsWith("spec", "template"))
+                    .map(StackDifferences::field)
+                    .filter(field -> !field.isEmpty())
+                    .forEach(items::add);
+        }
+        return List.copyOf(items);
+    }
+
     private static Set<String> facts(StackVersion old, StackVersion now) {
         Set<String> items = new LinkedHashSet<>();
         if (!old.isGenerated() && now.isGenerated()) {
@@ -50,7 +69,7 @@ final class StackDifferences {
         }
         if (old.pods() == 0 && now.pods() > 0) {
             items.add("starts " + now.size());
-        } else if (old.pods() != now.pods()) {
+        } else if (old.pods() != now.pods() && now.pods() > 0) {
             items.add(old.pods() + " -> " + now.size());
         }
         Product was = old.product();
@@ -60,6 +79,11 @@ final class StackDifferences {
                     + is.version());
         } else if (!old.image().equals(now.image())) {
             items.add(old.image() + " -> " + now.image());
+        }
+        String from = old.externalAddress();
+        String to = now.externalAddress();
+        if (!from.equals(to)) {
+            items.add("external address " + (from.isEmpty() ? "none" : from) + " -> " + (to.isEmpty() ? "none" : to));
         }
         Map<String, Map<String, String>> before = old.amounts();
         now.amounts()
@@ -123,6 +147,19 @@ final class StackDifferences {
                 .filter(line -> !(old.contains(line) && now.contains(line)))
                 .map(line -> line.replaceFirst("^(\\S+ \\S+) .*", "$1"))
                 .toList();
+    }
+
+    /** Names the options of a stack that set a field of its StatefulSet, or else the field. */
+    static String option(Difference difference) {
+        String field = field(difference);
+        return switch (field.isEmpty() && difference.path().contains("configMap") ? "configuration" : field) {
+            case "configuration" -> "the configuration (such as .config)";
+            case "volumeClaimTemplates" -> ".storage";
+            case "replicas" -> ".replicas";
+            case "resources" -> ".cpu or .memory";
+            case "" -> difference.path(0);
+            default -> field;
+        };
     }
 
     /** {@code readinessProbe}, or {@code env TZ}; empty for a field that only follows another. */

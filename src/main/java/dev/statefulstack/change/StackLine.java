@@ -93,6 +93,11 @@ record StackLine(Verb verb, String namespace, String name, String text) {
                     .map(verdict -> verdict.spot().object().kind())
                     .distinct()
                     .toList()));
+        } else if (now.exists()
+                && verdicts.stream().anyMatch(verdict -> verdict.rule().equals(ClusterState.ADOPTS))) {
+            verb = Verb.CHANGE;
+            items.addAll(now.facts());
+            outcome = "adopts its running pods, and may restart them";
         } else if (!old.exists()) {
             verb = Verb.ADD;
             items.addAll(now.facts());
@@ -103,6 +108,7 @@ record StackLine(Verb verb, String namespace, String name, String text) {
         } else if (old.pods() > 0 && now.pods() == 0) {
             verb = Verb.STOP;
             items.add("stops " + old.size());
+            items.addAll(limited(StackDifferences.besidesStop(old, now, verdicts)));
             outcome = now.keepsVolumes(Workload::losesVolumesWhenScaled) ? "the volumes stay" : "";
         } else {
             verb = Verb.CHANGE;

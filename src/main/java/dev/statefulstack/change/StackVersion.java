@@ -128,6 +128,15 @@ final class StackVersion {
         return features;
     }
 
+    /** The address for clients outside the cluster; empty for none. */
+    String externalAddress() {
+        return documents.stream()
+                .map(each -> ExternalAddressChange.address(each, () -> documents, systems))
+                .filter(address -> !address.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     SecureState secureState() {
         return members.get(0).document().secureState();
     }
@@ -147,7 +156,10 @@ final class StackVersion {
             amounts.put(
                     "StorageClass",
                     member.claimTemplates().stream()
-                            .map(Claims::storageClass)
+                            .map(claim -> Claims.storageClass(claim).isEmpty()
+                                            && Nodes.find(claim, "spec", "storageClassName") == null
+                                    ? "(default)"
+                                    : Claims.storageClass(claim))
                             .distinct()
                             .collect(Collectors.joining(" + ")));
             all.put(member.name(), amounts);

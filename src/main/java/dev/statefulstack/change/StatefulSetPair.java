@@ -59,7 +59,8 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
         return Comparison.of(before.document(), after.document()).found().stream()
                 .filter(difference ->
                         difference.startsWith("spec") && !difference.path(0).endsWith("].image"))
-                .map(difference -> difference.path(0))
+                .map(StackDifferences::option)
+                .distinct()
                 .toList();
     }
 

@@ -3,8 +3,10 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.credential.CredentialSource;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A system's rules for {@code plan}: what a change between two versions means for its members. */
@@ -57,6 +59,11 @@ public interface SystemComparison extends CredentialSource {
     /** What the workload runs; null if it is not of this system. */
     default @Nullable Product product(Workload workload) {
         return null;
+    }
+
+    /** The bootstrap address for clients outside the cluster; empty unless this generated Service of the system serves it. */
+    default String externalAddress(Document service, Supplier<List<Document>> manifests) {
+        return "";
     }
 
     /** Reports changes that put data or the quorum at risk. */

@@ -2,6 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -60,12 +61,33 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
     /** The same without the secrets of the manifests. */
     Verdict redacted(Redactor redactor, ShellLine shell) {
         Spot shown = new Spot(spot.object(), redactor.message(spot.path()), spot.before(), spot.after());
-        return new Verdict(effect, rule, shown, redactor.message(what), remedy.redact(shell), pods);
+        return new Verdict(
+                effect,
+                rule,
+                shown,
+                KubectlText.inContext(shell.context(), redactor.message(what)),
+                remedy.redact(shell),
+                pods);
     }
 
     /** The verdict for a predicted rejection that the server-side dry run did not confirm. */
     Verdict accepted() {
         return new Verdict(Effect.IN_PLACE, rule, spot, what + "; the API server accepts it", Remedy.steps(), 0);
+    }
+
+    /** Whether the API server would reject a plain apply, and the steps avoid that. */
+    boolean needsSteps() {
+        return effect == Effect.REJECTED && remedy.hasSteps();
+    }
+
+    /** The effect, as summaries name it. */
+    String label() {
+        return needsSteps() ? "needs steps" : effect.toString();
+    }
+
+    /** The rule's reason, as summaries give it. */
+    String why() {
+        return needsSteps() ? "kubectl apply alone cannot make this change, but the steps do" : rule.why();
     }
 
     /** Whether the change must not be applied as it is: the API server rejects it, or it loses data or the quorum. */

@@ -1,5 +1,8 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Member;
@@ -13,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +72,35 @@ final class ExternalAddresses {
     String bootstrap() {
         Integer first = access.firstPort();
         return host(access, bootstrapMember(settings.name())) + ":" + (first == null ? publicPort() : first - 1);
+    }
+
+    /** Reads the {@link #bootstrap} address from manifests, with what serves it; empty unless this is the bootstrap Service. */
+    static String bootstrapIn(Document service, Supplier<List<Document>> manifests) {
+        if (!service.name().equals(service(service.stack(), BOOTSTRAP))) {
+            return "";
+        }
+        String type = Nodes.text(service.root(), "spec", "type");
+        String nodePort = Nodes.text(Nodes.named(Nodes.maps(service.root(), "spec", "ports"), PORT), "nodePort");
+        return manifests.get().stream()
+                .filter(each ->
+                        each.kind().equals("StatefulSet") && each.stackId().equals(service.stackId()))
+                .flatMap(each -> new Workload(each).containers().stream())
+                .map(container ->
+                        Nodes.text(Nodes.named(Nodes.maps(container, "env"), "KAFKA_ADVERTISED_LISTENERS"), "value"))
+                .flatMap(listeners -> Stream.of(listeners.split(",", -1)))
+                .filter(listener -> listener.startsWith(LISTENER + "://"))
+                .map(listener -> listener.substring(LISTENER.length() + "://".length())
+                        .replace(NODE_ID_REFERENCE, BOOTSTRAP)
+                        .replace(
+                                "$(" + Env.POD_NAME + ")",
+                                bootstrapMember(service.stack()).name()))
+                .map(address -> switch (type) {
+                    case "NodePort" -> address.substring(0, address.lastIndexOf(':') + 1) + nodePort;
+                    case "LoadBalancer" -> address;
+                    default -> address + " (Gateway)";
+                })
+                .findFirst()
+                .orElse("");
     }
 
     /** The DNS names for the certificate: a wildcard if only the first label differs, otherwise every name. */

@@ -16,6 +16,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.credential.Credential;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Kafka's rules for {@code plan}: how a change of the manifests affects a running cluster. */
 @Internal
@@ -84,6 +86,11 @@ public final class KafkaChange implements SystemComparison {
     @Override
     public boolean owns(Workload set) {
         return Server.nodeOf(set.document()) != null;
+    }
+
+    @Override
+    public String externalAddress(Document service, Supplier<List<Document>> manifests) {
+        return ExternalAddresses.bootstrapIn(service, manifests);
     }
 
     /** The stack has no backups. A volume stores the cluster id and the node id, and a static quorum no addresses. */

@@ -116,7 +116,7 @@ final class MajorUpgrade {
             return "start the stack with the old image first: the upgrade needs a running primary";
         } else if (!others.isEmpty()) {
             return "change only the image in a major upgrade. First apply the other changes with the old image: "
-                    + others.get(0) + " differs";
+                    + String.join(", ", others);
         } else if (set.claimTemplates().size() != 1 || set.losesVolumesWhenScaled() || set.isOnDelete()) {
             return "the upgrade needs one PVC for each member, whenScaled: Retain, and RollingUpdate. First apply those with the old image";
         }

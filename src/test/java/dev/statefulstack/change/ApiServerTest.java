@@ -102,7 +102,7 @@ class ApiServerTest {
     void everyRowOfTheCatalogue(ApiServer server) throws IOException {
         List<String> differences = new ArrayList<>();
         for (CatalogueTest.Row row : CatalogueTest.rows()) {
-            if (List.of("namespace-removed", "edited-in-cluster", "rollout-stuck")
+            if (List.of("namespace-removed", "edited-in-cluster", "rollout-stuck", "orphans-adopted")
                     .contains(row.name())) {
                 // Whether it is another object depends on kubectl's context, and what a cluster has is no manifest.
                 continue;

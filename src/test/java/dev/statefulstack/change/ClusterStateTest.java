@@ -164,7 +164,7 @@ class ClusterStateTest {
         assertThat(change.text()).contains("Service production/old\n  delete");
         assertThat(change.hint()).isEqualTo("""
                         note: not compared with the cluster: Secret
-                        note: the cluster also has stacks that are not in these manifests: production/web. Delete them if you removed them.""");
+                        note: the cluster also has stacks that are not in these manifests: production/web. They stay as they are.""");
     }
 
     @Test

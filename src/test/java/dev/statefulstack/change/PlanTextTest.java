@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.kafka.ExternalAccess;
+import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.kube.Procedure;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -169,5 +173,99 @@ class PlanTextTest {
         for (int words = 30; words < 42; words++) {
             assertThat(Wrapping.lines("", 2, "a ".repeat(words) + typed)).contains(typed);
         }
+    }
+
+    @Test
+    void aChangedExternalAddressIsARisk() {
+        KafkaStack kafka = StatefulStack.kafka("kafka").namespace("shop").secure();
+        List<KafkaStack> stacks = Stream.of(
+                        ExternalAccess.nodePorts("k.example.com", 31100),
+                        ExternalAccess.nodePorts("k.example.com", 31200),
+                        ExternalAccess.loadBalancers("{name}.example.com"),
+                        ExternalAccess.gateway("{name}.example.com", "gateways", "edge", 9094),
+                        ExternalAccess.gateway("b-{id}.example.com", "gateways", "edge"))
+                .map(kafka::external)
+                .toList();
+        List<String> addresses = List.of(
+                "k.example.com:31099",
+                "k.example.com:31199",
+                "kafka-bootstrap.example.com:9094",
+                "kafka-bootstrap.example.com:9094 (Gateway)",
+                "b-bootstrap.example.com:443 (Gateway)");
+        for (int i = 1; i < stacks.size(); i++) {
+            assertThat(words(stacks.get(i - 1), stacks.get(i)))
+                    .contains(
+                            "external address " + addresses.get(i - 1) + " -> " + addresses.get(i),
+                            "At risk: Service shop/kafka-external-bootstrap [external-address-changed]");
+        }
+        assertThat(words(stacks.get(2), stacks.get(2).moreBrokers(1)))
+                .doesNotContain("external-address-changed", "clients-lose-access");
+        assertThat(words(
+                        DB.external("a.example.com", "203.0.113.0/24"), DB.external("b.example.com", "203.0.113.0/24")))
+                .contains("[external-address-changed] a.example.com -> b.example.com");
+    }
+
+    private static String words(AnyStack old, AnyStack now) {
+        return plan(between(old.yaml(), now.yaml())).replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void clientsThatLoseAccessAreNamed() {
+        PostgreSqlStack office = DB.external("db.example.com", "203.0.113.0/24");
+        assertThat(words(office, DB.external("db.example.com", "198.51.100.0/24")))
+                .containsOnlyOnce("no longer admits all of 203.0.113.0/24")
+                .doesNotContain("No risks");
+        assertThat(words(office, DB.external("db.example.com", "203.0.0.0/16"))).contains("No risks");
+        assertThat(words(DB.clientsFrom("web").clientsFrom("reports"), DB.clientsFrom("web")))
+                .contains("no longer admits all pods in namespace reports why");
+        assertThat(words(DB.clientsFrom("web"), DB.clientsFrom("web").clientsFrom("reports")))
+                .contains("No risks");
+        assertThat(words(DB.backup(STORE), DB)).doesNotContain("clients-lose-access");
+    }
+
+    @Test
+    void aStopNamesWhatElseChanges() {
+        assertThat(words(DB.image("timescale/timescaledb-ha:pg18.1"), DB.stopped()))
+                .contains("stops 3 members, PostgreSQL 18.1 -> 18.6; the volumes stay");
+        assertThat(words(DB, DB.config("work_mem", "8MB").stopped()))
+                .contains("stops 3 members, configuration; the volumes stay");
+        assertThat(words(DB.backup(STORE).pooler(), DB.backup(STORE).pooler().stopped()))
+                .contains("stops 3 members; the volumes stay");
+    }
+
+    @Test
+    void onlyALowerWalLevelIsARisk() {
+        assertThat(words(DB.config("wal_level", "logical"), DB))
+                .contains("At risk: StatefulSet shop/db [postgres-wal-level-lowered]");
+        assertThat(words(DB, DB.config("wal_level", "logical"))).doesNotContain("postgres-wal-level-lowered");
+    }
+
+    @Test
+    void aSupportedProcedureIsNotCalledRejected() {
+        assertThat(words(DB.storage("10Gi"), DB.storage("10Gi", "fast")))
+                .contains("StorageClass (default) -> fast", "Needs steps: ")
+                .doesNotContainIgnoringCase("reject");
+    }
+
+    @Test
+    void aRefusedUpgradeNamesTheOptionsInItsWay() {
+        assertThat(words(
+                        DB.image("timescale/timescaledb-ha:pg17.6"),
+                        DB.config("work_mem", "8MB").storage("500Gi")))
+                .contains("(such as .config)", ".storage");
+    }
+
+    @Test
+    void aStatefulSetWithRunningPodsIsNotNew() {
+        String pod = "{apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: shop, uid: a, labels: %s}}"
+                .formatted(
+                        Workload.statefulSetsIn(Snapshot.ofText("db", DB.yaml()).documents())
+                                .get(0)
+                                .podLabels()
+                                .toString()
+                                .replace("=", ": "));
+        Change change =
+                Changes.between(Snapshot.ofCluster(List.of("---\n" + pod)), Snapshot.ofText("new.yaml", DB.yaml()));
+        assertThat(plan(change)).contains("~ db ", "it adopts the running pods db-0", "0 to add, 1 to change");
     }
 }

@@ -3,7 +3,6 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -126,6 +125,7 @@ final class DoctorCommand implements Callable<Integer> {
                         "FILE cannot be combined with --ask-servers, --namespace or --context, which need a live cluster");
             }
             Cluster cluster = new Cluster(context, commands.err);
+            commands.context.set(cluster.context());
             List<String> problems = new ArrayList<>();
             List<Document> objects = new ArrayList<>();
             ClusterReader reader = new ClusterReader(cluster.kube(), Duration.ofSeconds(timeout), problems);
@@ -138,7 +138,7 @@ final class DoctorCommand implements Callable<Integer> {
                     file == null ? CertificateExpiry.in(objects, Systems.changes(), cluster, problems) : List.of();
             // Logs are read after df: an error that was logged after df showed free space is still current.
             Doctor.Report report = doctor.report(file == null ? reader.logs(doctor) : List.of(), answers);
-            commands.out.print(KubectlText.inContext(cluster.context(), report.text()));
+            commands.out.print(report.text());
             Drift drift = Drift.in(objects, file == null ? cluster.kube() : null);
             commands.out.print(drift.text());
             List<String> suspended = file == null
@@ -146,7 +146,7 @@ final class DoctorCommand implements Callable<Integer> {
                     : List.of();
             suspended.forEach(commands.out::println);
             for (CertificateExpiry expiry : certificates) {
-                commands.out.println(KubectlText.inContext(cluster.context(), Printable.text(expiry.toString())));
+                commands.out.println(Printable.text(expiry.toString()));
             }
             problems.forEach(problem -> commands.out.println(Printable.line("not seen: " + problem)));
             if (!asksServers) {

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.ops.apply.Apply;
+import dev.statefulstack.internal.ops.cluster.Interruption;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.script.Problem;
 import java.io.Console;
@@ -57,7 +58,9 @@ record Terminal(Commands commands, String context, boolean yes) implements Apply
             message = command + ": a file cannot be read: " + e.getCause();
         }
         commands.out.flush();
-        commands.failure.println(Printable.text(message));
+        if (!Interruption.hasBegun()) {
+            commands.failure.println(Printable.text(message));
+        }
         return exitCode;
     }
 

@@ -92,7 +92,7 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
         } else if (operation instanceof Operation.Sleep sleep) {
             return "sleep " + sleep.seconds();
         }
-        return ((Operation.Text) operation).line();
+        return KubectlText.inContext(context, ((Operation.Text) operation).line());
     }
 
     private String statefulstack(String namespace, List<String> arguments) {

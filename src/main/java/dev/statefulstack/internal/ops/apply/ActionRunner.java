@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
@@ -11,6 +12,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.Prerequisites;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
@@ -21,7 +23,6 @@ import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.Quantities;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,13 +127,12 @@ final class ActionRunner {
             return;
         }
         log.line("applying " + Counts.of(documents.size(), "object"));
-        String yaml = YamlWriter.write(documents.stream()
-                .sorted(Comparator.comparing(document -> !document.kind().equals("Namespace")))
-                .map(Document::root)
-                .toList());
+        String yaml = YamlWriter.write(
+                Prerequisites.first(documents).stream().map(Document::root).toList());
         // A short timeout is meant for waits. Killing kubectl here would leave a part of the objects applied.
         Duration limit = timeout.compareTo(Kube.QUICK) < 0 ? Kube.QUICK : timeout;
-        Kube.Result result = kube.run(limit, yaml, List.of("apply", "-f", "-"));
+        Kube.Result result =
+                Prerequisites.retrying(documents, timer, () -> kube.run(limit, yaml, List.of("apply", "-f", "-")));
         // After a failure, an object that had the manifest before may still have edits that the apply was to overwrite.
         if (!result.isSuccess()) {
             throw StoppedException.failed("kubectl apply failed:"
@@ -205,8 +205,20 @@ final class ActionRunner {
         if (HOPELESS.matcher(result.err()).find()) {
             throw outcomes.failure(action, result);
         }
+        if (wait instanceof Wait.Deleted) {
+            return Poll.pending(terminating(action, wait));
+        }
         return Poll.pending(
                 waiter.poll(List.of(workload), watched, status -> false).status());
+    }
+
+    /** The owner of the objects may be gone, so they are counted themselves. */
+    private String terminating(Action action, Wait wait) {
+        try {
+            return read(action, wait).size() + " still terminating";
+        } catch (UnusableInputException unreadable) {
+            return String.valueOf(unreadable.getMessage());
+        }
     }
 
     private List<String> activeJobs(Action action, String cronJob) {

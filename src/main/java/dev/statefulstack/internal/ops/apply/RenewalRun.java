@@ -152,6 +152,29 @@ final class RenewalRun {
                 .toList();
         if (session.waiter.statuses(sets).stream().allMatch(WorkloadStatus::isHealthy)) {
             deliver(session, reloads);
+            recordReloads(session, reloads);
+        }
+    }
+
+    /** Forgets the pods that have reloaded the certificate, so that an interrupted rollout does not repeat that. */
+    private void recordReloads(Session session, List<Delivery> reloads) {
+        Renewal begun = Objects.requireNonNull(renewal);
+        Set<String> left = new TreeSet<>(Objects.requireNonNull(begun.oldPods()));
+        reloads.stream()
+                .map(RenewalRun::reader)
+                .filter(reader ->
+                        reader != null && reloaded.contains(reader.document().toString()))
+                .forEach(reader -> pods(session, reader).forEach(pod -> left.remove(id(pod))));
+        if (left.equals(begun.oldPods())) {
+            return;
+        }
+        session.lock.check();
+        if (left.isEmpty()) {
+            certificates.finish(secret);
+            renewal = null;
+        } else {
+            renewal = new Renewal(begun.time(), left);
+            certificates.update(secret, renewal);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.statefulstack.change.UnusedConfigMaps;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -156,7 +157,24 @@ public final class Cluster {
         for (String namespace : withPods) {
             printed.add(pods(namespace));
         }
-        return withPods.isEmpty() ? stored : Snapshot.ofCluster(printed);
+        List<String> orphans = orphans(stored, version);
+        printed.addAll(orphans);
+        return withPods.isEmpty() && orphans.isEmpty() ? stored : Snapshot.ofCluster(printed);
+    }
+
+    /** Reads the pods of StatefulSets that are missing although their Service exists, as after {@code delete --cascade=orphan}. */
+    private List<String> orphans(Snapshot stored, Snapshot version) {
+        Set<List<String>> existing = stored.documents().stream()
+                .map(each -> List.of(each.kind(), each.namespace(), each.name()))
+                .collect(Collectors.toSet());
+        return Workload.statefulSetsIn(version.documents()).stream()
+                .filter(set -> !existing.contains(List.of("StatefulSet", set.namespace(), set.name()))
+                        && existing.contains(List.of("Service", set.namespace(), set.serviceName())))
+                .map(set -> kube.read(set.namespace(), "pods", set.selectorOption())
+                        .orThrowUnlessForbidden("the pods of " + set.document()))
+                .filter(pods -> !pods.isUnknown())
+                .map(Read::text)
+                .toList();
     }
 
     /** Names the TLSRoutes that the version lacks. Each is named like its Service, and a cluster without the CRD cannot list them. */

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Objects that the API server looks up when it admits another object, such as the Role of a RoleBinding. */
@@ -23,6 +24,8 @@ public final class Prerequisites {
             "ClusterRole",
             "Role");
 
+    private static final int RETRIES = 5;
+
     private Prerequisites() {}
 
     /** Returns the manifests with the prerequisites first, and the others in their order. */
@@ -33,8 +36,17 @@ public final class Prerequisites {
                 .toList();
     }
 
-    /** Whether an error of {@code kubectl apply} can come from a prerequisite that the same call has stored only a moment ago. */
-    public static boolean mayLag(List<Document> applied, String error) {
+    /** Runs {@code kubectl apply}, and again while its error can come from a prerequisite that is not in effect yet, such as a new CRD. */
+    public static Kube.Result retrying(List<Document> applied, Timer timer, Supplier<Kube.Result> apply) {
+        Kube.Result result = apply.get();
+        for (int retry = 0; retry < RETRIES && !result.isSuccess() && mayLag(applied, result.err()); retry++) {
+            timer.sleep(Waiter.POLL);
+            result = apply.get();
+        }
+        return result;
+    }
+
+    private static boolean mayLag(List<Document> applied, String error) {
         return applied.stream().anyMatch(each -> !behind(error, each, applied).isEmpty());
     }
 

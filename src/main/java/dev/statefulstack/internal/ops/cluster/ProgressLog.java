@@ -37,7 +37,7 @@ public final class ProgressLog {
     /** Prints it only if it differs from the previous status. */
     public synchronized void status(String text) {
         isWaiting = true;
-        if (!text.equals(status)) {
+        if (!text.equals(status) && !Interruption.hasBegun()) {
             line(text);
             status = text;
         }

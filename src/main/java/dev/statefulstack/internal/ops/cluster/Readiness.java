@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,10 +31,10 @@ final class Readiness {
             if (status.live().kind().equals("Job")) {
                 jobs.add(status);
             } else {
-                Groups.add(
-                        stacks,
-                        hasNamespaces ? status.live().stackId() : status.live().stack(),
-                        status);
+                // A stack's poolers, proxies and exporters are not its members.
+                Document live = status.live();
+                String name = live.kind().equals("StatefulSet") ? live.stack() : live.name();
+                Groups.add(stacks, hasNamespaces ? live.namespace() + "/" + name : name, status);
             }
         }
         return Stream.of(stacks(stacks), jobs(jobs))
@@ -62,6 +63,9 @@ final class Readiness {
         int desired = sum(workloads, WorkloadStatus::desired);
         int outdated = sum(workloads, WorkloadStatus::outdated);
         int surplus = sum(workloads, WorkloadStatus::surplus);
+        if (desired == 0) {
+            return surplus == 0 ? "stopped" : "stopping (" + Counts.of(surplus, "pod") + " left)";
+        }
         List<String> notes = new ArrayList<>();
         if (outdated > 0) {
             notes.add((desired - outdated) + "/" + desired + " updated");
@@ -69,7 +73,7 @@ final class Readiness {
         if (surplus > 0) {
             notes.add(surplus + " to be removed");
         }
-        return sum(workloads, WorkloadStatus::ready) + "/" + desired
+        return sum(workloads, each -> Math.min(each.ready(), each.desired())) + "/" + desired
                 + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")");
     }
 

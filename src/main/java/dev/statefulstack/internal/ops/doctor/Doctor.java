@@ -16,6 +16,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnoses unhealthy StatefulSets from the output of {@code kubectl get -o yaml}. */
@@ -132,8 +136,13 @@ public final class Doctor {
                         + answers.stream().filter(Answer::isGiven).count() + "\n");
         List<Problem> missing = new ArrayList<>();
         List<Problem> unmeasured = new ArrayList<>();
+        Map<String, Set<String>> absentTools = new TreeMap<>();
         for (Answer answer : answers) {
-            if (!answer.isGiven()) {
+            if (!answer.absentTool().isEmpty()) {
+                absentTools
+                        .computeIfAbsent(answer.question().set().name(), name -> new TreeSet<>())
+                        .add(answer.absentTool());
+            } else if (!answer.isGiven()) {
                 (answer.question().topic() == Question.Topic.DISK_SPACE ? unmeasured : missing).add(answer.missing());
             }
         }
@@ -141,6 +150,12 @@ public final class Doctor {
             text.append("no answer: " + Diagnosis.pods(line) + line.get(0).what() + "\n  asked: "
                     + line.get(0).next() + "\n");
         }
+        absentTools.forEach((set, tools) -> text.append("not checked: "
+                + tools.stream()
+                        .map(tool -> tool.equals("df") ? "disk space" : "DNS names")
+                        .distinct()
+                        .collect(Collectors.joining(" and "))
+                + " of " + set + ", whose image lacks " + String.join(", ", tools) + "\n"));
         if (!unmeasured.isEmpty()) {
             text.append("not checked: disk space of " + Diagnosis.pods(unmeasured)
                     + unmeasured.get(0).what() + "\n");

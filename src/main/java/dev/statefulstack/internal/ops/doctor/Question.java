@@ -92,6 +92,15 @@ public final class Question {
             return !hasTimedOut && question.health.isAnsweredBy(text);
         }
 
+        /** Returns the general tool that the image lacks, as minimal images do; empty otherwise. */
+        String absentTool() {
+            return question.topic != Topic.SYSTEM
+                            && text.contains("executable file")
+                            && text.contains("not found in $PATH")
+                    ? question.health.program().get(0)
+                    : "";
+        }
+
         List<Observation> observations() {
             return question.health.facts().apply(text).stream()
                     .map(fact -> new Observation(

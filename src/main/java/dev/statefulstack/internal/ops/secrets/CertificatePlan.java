@@ -119,6 +119,11 @@ public final class CertificatePlan {
         record(need, "");
     }
 
+    /** Records which pods have yet to load the certificate. */
+    public void update(SecretNeed need, Renewal renewal) {
+        record(need, renewal.text());
+    }
+
     private void record(SecretNeed need, String progress) {
         Secret secret = read(need);
         if (secret == null) {

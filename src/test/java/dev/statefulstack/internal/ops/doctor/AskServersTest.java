@@ -275,7 +275,7 @@ class AskServersTest {
         Path kubectl = Files.writeString(folder.resolve("kubectl"), """
                 #!/bin/sh
                 case "$*" in
-                  *kube-system*) ;;
+                  *kube-system*|*cronjobs*) ;;
                   get*) cat state.yaml ;;
                   *hostname*) echo etcd-0.other.production.svc.cluster.local ;;
                   *getent*) echo 'exec: "getent": executable file not found in $PATH' >&2; exit 126 ;;
@@ -299,7 +299,7 @@ class AskServersTest {
                 .contains(
                         "cause: pod etcd-0: hostname: the pod's hostname is etcd-0.other.production.svc.cluster.local")
                 .contains("asked: 4 commands in running pods; answers: 1\n")
-                .contains("no answer: pod etcd-0: exec: \"getent\": executable file not found in $PATH")
+                .contains("DNS names of etcd, whose image lacks ")
                 .contains("no answer: pod etcd-0: kubectl timed out after 10 seconds");
         assertThat(result.exitCode()).isEqualTo(1);
     }
