@@ -3,6 +3,7 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.pages.Walkthrough;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.Shop;
 import java.io.IOException;
@@ -34,6 +35,18 @@ class DevelopmentNodesTest {
                 scenario.run("kubectl delete namespace dev --wait=false");
             }
             start(scenario, Environment.only(Shop.servers(Namespace.NAME)), "cache", "db", "kafka", "rabbit", "search");
+        }
+    }
+
+    @Test
+    void theQuickstartWorks() throws IOException, InterruptedException {
+        try (Scenario scenario = new Scenario("kafka")) {
+            try {
+                Walkthrough.follow(
+                        "quickstart", RealNodes.get().newFolder("quickstart"), "DevelopmentNodesTest", scenario::run);
+            } finally {
+                scenario.run("kubectl delete namespace staging --wait=false");
+            }
         }
     }
 

@@ -273,8 +273,8 @@ class KafkaNodesTest {
     void aBrokerLeavesAndAllStopAtOnce() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             Client client = start(scenario, Golden.read("kafka", "combined-apache-4.4-plaintext"));
-            // The page says that it may run again at any time.
-            scenario.type(Pages.block("kafka", "kafka-features.sh"));
+            // Finalizing an upgrade is safe to repeat.
+            scenario.typeStepsBetween("4.3.0", "4.4.0");
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             // The budget still covers the pod that leaves, whose StatefulSet is gone.
             scenario.expecting("the PodDisruptionBudget kafka blocks evictions, although");

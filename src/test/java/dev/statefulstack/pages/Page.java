@@ -9,7 +9,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>a block with {@code title="pom.xml"} after its language is that file
+ *   <li>a {@code diff} block with a title changes that file
  *   <li>{@code sh} blocks run in the files' directory. A preceding comment can give the exit code ({@code ends with 1}), setup
  *       commands ({@code first ...}), or what runs the block instead ({@code run by ...})
  *   <li>a block with the comment {@code output} shows what the preceding commands print
@@ -32,6 +36,9 @@ public record Page(Path file, String text) {
     private static final Pattern BLOCK =
             Pattern.compile("(?ms)(?:^<!-- ([^\\n]*?) -->\\n)?^```(\\w*)(?: title=\"([^\"]*)\")?\\n(.*?)^```$");
 
+    private static final Pattern PROVIDER =
+            Pattern.compile("(?s)List<Environment> environments\\(\\) \\{(.*?)return ([^;]*);");
+
     private static final Pattern YAML = Pattern.compile("(?m)^(?!Manifests)(\\w[^;]*?)\\s*\\.yaml\\(\\);");
 
     /**
@@ -41,7 +48,16 @@ public record Page(Path file, String text) {
      * @param title the name of a file; empty where there is none
      * @param start where the text begins on the page
      */
-    record Block(String note, String language, String title, String text, int start) {}
+    record Block(String note, String language, String title, String text, int start) {
+        /** Whether this block shows the output. A line of three dots stands for any others. */
+        boolean isLike(String output) {
+            StringBuilder pattern = new StringBuilder();
+            for (String line : text.split("\n", -1)) {
+                pattern.append(line.strip().equals("...") ? "(?:.*\n)*?" : Pattern.quote(line) + "\n");
+            }
+            return Pattern.matches(pattern.substring(0, pattern.length() - 1), output);
+        }
+    }
 
     public static List<Page> all() {
         List<Page> pages = new ArrayList<>();
@@ -65,11 +81,23 @@ public record Page(Path file, String text) {
     List<Block> blocks() {
         List<Block> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(text);
+        Map<String, String> files = new HashMap<>();
         while (matcher.find()) {
-            blocks.add(new Block(
-                    text(matcher, 1), text(matcher, 2), text(matcher, 3), text(matcher, 4), matcher.start(4)));
+            String title = text(matcher, 3);
+            boolean isPatch = text(matcher, 2).equals("diff") && !title.isEmpty();
+            String content = isPatch ? patched(files.getOrDefault(title, ""), text(matcher, 4)) : text(matcher, 4);
+            files.put(title, content);
+            blocks.add(new Block(text(matcher, 1), text(matcher, 2), title, content, matcher.start(4)));
         }
         return blocks;
+    }
+
+    private String patched(String content, String diff) {
+        String before = diff.replaceAll("(?m)^\\+.*\n|^[ -]", "");
+        if (!content.contains(before)) {
+            throw new AssertionError(file + " has no file with these lines:\n" + before);
+        }
+        return content.replace(before, diff.replaceAll("(?m)^-.*\n|^[ +]", ""));
     }
 
     private static String text(Matcher matcher, int group) {
@@ -109,7 +137,35 @@ public record Page(Path file, String text) {
 
     /** Runs the page's {@link #script}, and gives the stacks of statements that end with {@code .yaml();}, too. */
     public List<AnyStack> stacks(Path folder) throws IOException, Problem {
-        Path file = Files.writeString(folder.resolve("page.jsh"), script(folder, "emit($1);"));
+        return run(folder, script(folder, "emit($1);"));
+    }
+
+    /** Returns the YAML of the page's stacks by their source: a script, a {@code StackProvider}, or the page for its statements. */
+    Map<String, List<String>> manifests(Path folder) throws IOException, Problem {
+        Map<String, List<String>> manifests = new TreeMap<>();
+        if (hasStatements()) {
+            manifests.put(
+                    file.toString(), stacks(folder).stream().map(AnyStack::yaml).toList());
+        }
+        for (Block block : blocks()) {
+            Matcher provider = PROVIDER.matcher(block.text());
+            String script = block.title().endsWith(".jsh")
+                    ? block.text()
+                    : provider.find()
+                            ? provider.group(1) + "for (var each : " + provider.group(2)
+                                    + ") { each.stacks().forEach(stack -> emit(stack)); }\n"
+                            : "";
+            if (!script.isEmpty()) {
+                manifests
+                        .computeIfAbsent(block.title(), title -> new ArrayList<>())
+                        .addAll(run(folder, script).stream().map(AnyStack::yaml).toList());
+            }
+        }
+        return manifests;
+    }
+
+    private static List<AnyStack> run(Path folder, String script) throws IOException, Problem {
+        Path file = Files.writeString(folder.resolve("page.jsh"), script);
         return new ScriptRunner(System.out, System.err)
                 .stacks(file.toString()).members().stream()
                         .map(StackGroup.Member::stack)

@@ -1,4 +1,5 @@
 package dev.statefulstack.pages;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,9 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs each page's commands in order, in a directory with the page's files, and compares their output. Java, Maven, Gradle and git
  * are real, and use this build's jar and plugin. {@code kubectl} and {@code helm} are stubs that check only the subcommand;
- * {@code -Pcluster} runs the real ones. The CLI is on the path, except for pages that install it. To accept new output:
- * {@code mvn verify -Dpages=accept}.
+ * {@link LiveCommandsTest} checks what they name. The CLI is on the path, except for pages that install it. To accept new output:
+ * {@code mvn verify -Pfull -Dpages=accept}.
  */
+@Tag("exhaustive")
 class PageCommandsTest {
     private static final Path FOLDERS = Path.of("target/pages").toAbsolutePath();
 
@@ -137,7 +138,7 @@ class PageCommandsTest {
                 assertThat(Files.readString(Path.of(file + ".exit")).strip())
                         .as("%s\n%s", block.text(), output)
                         .isEqualTo(expected);
-            } else if (block.note().equals(OUTPUT) && !isLike(output, block.text())) {
+            } else if (block.note().equals(OUTPUT) && !block.isLike(output)) {
                 assertThat(System.getProperty("pages"))
                         .as("%s shows\n%s\nand the commands print\n%s", page, block.text(), output)
                         .isEqualTo("accept");
@@ -156,14 +157,5 @@ class PageCommandsTest {
     private static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-    }
-
-    /** A line of three dots stands for any others. */
-    private static boolean isLike(String output, String shown) {
-        StringBuilder pattern = new StringBuilder();
-        for (String line : shown.split("\n", -1)) {
-            pattern.append(line.strip().equals("...") ? "(?:.*\n)*?" : Pattern.quote(line) + "\n");
-        }
-        return Pattern.matches(pattern.substring(0, pattern.length() - 1), output);
     }
 }

@@ -22,6 +22,11 @@ final class Shell {
      * @param programs a new folder, which comes first on the path
      */
     Shell(Path programs) throws IOException {
+        this(programs, PROJECT.resolve("target/it-repository"));
+    }
+
+    /** The same with another local Maven repository, which has the plugin. */
+    Shell(Path programs, Path local) throws IOException {
         this.programs = Files.createDirectories(programs);
         String repository =
                 Path.of(System.getProperty("maven.repo.local")).toUri().toString();
@@ -32,8 +37,9 @@ final class Shell {
         program(
                 "mvn",
                 "MAVEN_OPTS=\"$MAVEN_OPTS -XX:TieredStopAtLevel=1\" exec '"
-                        + Path.of(System.getProperty("maven.home"), "bin/mvn") + "' --batch-mode --settings '"
-                        + settings + "' -Dmaven.repo.local='" + PROJECT.resolve("target/it-repository") + "' \"$@\"");
+                        + Path.of(System.getProperty("maven.home"), "bin/mvn")
+                        + "' $([ -t 0 ] || echo --batch-mode) --settings '"
+                        + settings + "' -Dmaven.repo.local='" + local + "' \"$@\"");
     }
 
     /** Adds a program, or puts one in the place of the real one. */
