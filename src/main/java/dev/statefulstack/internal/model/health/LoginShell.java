@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.model.health;
 
 import dev.statefulstack.annotation.Internal;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,12 +22,12 @@ public record LoginShell(ClientShell client, Map<String, String> variables, Stri
 
     /** Returns a client in the member's container, so far without secrets. */
     public static LoginShell inPod(ClientShell client) {
-        return new LoginShell(client, Map.of(), "", false);
+        return new LoginShell(client, Collections.emptyMap(), "", false);
     }
 
     /** Returns a client on the user's machine, for an image without a shell. */
     public static LoginShell local(ClientShell client) {
-        return new LoginShell(client, Map.of(), "", true);
+        return new LoginShell(client, Collections.emptyMap(), "", true);
     }
 
     public LoginShell with(String variable, String value) {
