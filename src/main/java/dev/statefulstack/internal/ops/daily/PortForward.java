@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -107,8 +108,10 @@ public final class PortForward {
                     try {
                         forward(0, () -> member, (same, forwarding, ca) -> {
                             Forwarding.Endpoint first = forwarding.endpoints().get(0);
-                            opened.complete(
-                                    Map.of(Forwarding.Endpoint.URL, filled(first.url(), first, ca), Forwarding.CA, ca));
+                            Map<String, String> values = new TreeMap<>();
+                            values.put(Forwarding.Endpoint.URL, filled(first.url(), first, ca));
+                            values.put(Forwarding.CA, ca);
+                            opened.complete(values);
                         });
                         opened.completeExceptionally(
                                 StoppedException.failed("kubectl cannot forward a port to " + member.name()));
