@@ -163,7 +163,7 @@ public final class CassandraChange implements SystemComparison {
                                     "Clean up the data that has moved to the new nodes, on one old node at a time.",
                                     commands));
         }
-        set.removedPods().forEach(pod -> commands.add(decommission(set, pod)));
+        set.removedPods().forEach(pod -> commands.add(decommission(set, pod).pointOfNoReturn()));
         Remedy remedy = Remedy.steps()
                 .before(
                         "decommission",
@@ -352,7 +352,9 @@ public final class CassandraChange implements SystemComparison {
         List<Action> upgrades = new ArrayList<>();
         for (String pod : set.before().pods()) {
             snapshots.add(nodetool(set, pod, "snapshot"));
-            upgrades.add(Nodetool.detached(set.after(), pod, "upgradesstables").endingRollback());
+            upgrades.add(Nodetool.detached(set.after(), pod, "upgradesstables")
+                    .endingRollback()
+                    .pointOfNoReturn());
         }
         Remedy remedy = Remedy.steps()
                 .partOf(ProcedureKind.UPGRADE)

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
+import java.util.Objects;
 
 /** Tells whether {@code kubectl apply} of a manifest has reached a live object. */
 @Internal
@@ -45,6 +46,16 @@ public final class AppliedManifest {
     /** Returns the fields that the last client-side or server-side apply has set; all fields if the object records neither. */
     public static MapNode of(Document live) {
         return StoredObject.of(live).applied();
+    }
+
+    /** Returns the manifest that gives a live object back, without what the API server or a GitOps tool has added. */
+    public static Document asManifest(Document live) {
+        MapNode root = TrackingMarks.without(of(live)).with("status", null);
+        MapNode metadata = (MapNode) Objects.requireNonNull(root.get("metadata"));
+        for (String field : List.of("uid", "resourceVersion", "generation", "creationTimestamp", "managedFields")) {
+            metadata = metadata.with(field, null);
+        }
+        return new Document(root.with("metadata", metadata), "", live.namespace());
     }
 
     /** Whether only server-side apply knows the object's last manifest, so that a client-side one would remove no field. */

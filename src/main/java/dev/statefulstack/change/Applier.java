@@ -123,7 +123,7 @@ public record Applier(Tool tool, boolean prunes) {
     }
 
     /** Whether the manifests are applied at once, and the other steps change nothing that is in them. */
-    private static boolean needsNoPause(List<Step> steps) {
+    static boolean needsNoPause(List<Step> steps) {
         boolean isApplied = false;
         for (Step step : steps) {
             boolean applies = applies(step);

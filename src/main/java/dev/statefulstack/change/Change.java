@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -31,6 +32,7 @@ public final class Change {
     private final String hint;
 
     private final List<Document> applied;
+    private final List<Document> manifests;
     private final List<Document> leftAlone;
     private final Applier applier;
     private final List<SkippedFile.Compared> skippedFiles;
@@ -43,6 +45,7 @@ public final class Change {
     private Change(
             List<Verdict> verdicts,
             List<Document> applied,
+            List<Document> manifests,
             List<Document> leftAlone,
             String hint,
             Applier applier,
@@ -59,6 +62,7 @@ public final class Change {
         sorted.sort(Comparator.comparing(Verdict::effect).thenComparing(Verdict::severity));
         this.verdicts = List.copyOf(sorted);
         this.applied = applied;
+        this.manifests = manifests;
         this.leftAlone = leftAlone;
         this.hint = hint;
         this.applier = applier;
@@ -147,6 +151,7 @@ public final class Change {
         return new Change(
                 types.over(cluster == null ? verdicts.all() : cluster.withLiveStatus(verdicts.all())),
                 applied,
+                types.after(),
                 cluster == null ? List.of() : List.copyOf(cluster.leftAlone()),
                 hint,
                 new Applier(Applier.Tool.KUBECTL, false),
@@ -164,7 +169,8 @@ public final class Change {
                 adapted.add(applier.adapt(verdict));
             }
         }
-        return new Change(adapted, applied, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
+        return new Change(
+                adapted, applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
     }
 
     /**
@@ -200,7 +206,8 @@ public final class Change {
                         0));
             }
         });
-        return new Change(adapted, applied, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
+        return new Change(
+                adapted, applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
     }
 
     /** One verdict stands for all objects of the namespace. */
@@ -218,7 +225,8 @@ public final class Change {
     /** Returns the plan with commands that name this kubectl context. */
     public Change inContext(String context) {
         String notes = KubectlText.inContext(context, hint);
-        return new Change(verdicts, applied, leftAlone, notes, applier, skippedFiles, redactor, context, stacks);
+        return new Change(
+                verdicts, applied, manifests, leftAlone, notes, applier, skippedFiles, redactor, context, stacks);
     }
 
     /** The rules that are not specific to a system. */
@@ -404,8 +412,35 @@ public final class Change {
     /** All steps, in a safe order; empty if there is nothing to do. */
     public List<Step> steps() {
         List<Step> stops = Procedure.stops(verdicts);
-        List<Step> steps = stops.isEmpty() ? applier.adapt(Procedure.steps(verdicts, applied)) : stops;
+        List<Step> steps = stops.isEmpty() ? applier.adapt(inOrder()) : stops;
         return steps.stream().map(step -> step.printedBy(shell)).toList();
+    }
+
+    /** A GitOps tool applies all stacks together. That is safe if no step has to come before the manifests. */
+    private List<Step> inOrder() {
+        if (applier.tool() != Applier.Tool.KUBECTL) {
+            List<Step> together = inOneTurn().steps();
+            if (together.stream()
+                            .limit(1)
+                            .flatMap(step -> step.actions().stream())
+                            .anyMatch(action -> action.operation() instanceof Operation.Apply)
+                    && Applier.needsNoPause(together)) {
+                return together;
+            }
+        }
+        return turns().stream().flatMap(turn -> turn.steps().stream()).toList();
+    }
+
+    /** Returns the steps by turn; none for a change that must not be applied. */
+    List<Turn> turns() {
+        return isApplicable()
+                ? new TurnOrder(verdicts, applied, manifests)
+                        .turns().stream().map(turn -> turn.printedBy(shell)).toList()
+                : List.of();
+    }
+
+    Turn inOneTurn() {
+        return new TurnOrder(verdicts, applied, manifests).inOne().printedBy(shell);
     }
 
     /** Notes about the comparison, such as objects that could not be read from the cluster; empty if there are none. */

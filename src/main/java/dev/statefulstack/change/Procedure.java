@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Kustomized;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,9 +24,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Orders the remedies of all verdicts: preparations, then the manifests (one at a time for StatefulSets that must not restart
+ * Orders the remedies of one {@link Turn}: preparations, then the manifests (one at a time for StatefulSets that must not restart
  * together), then the clients of rotated passwords, then the rest. A change that must not be applied has no such steps.
  */
 final class Procedure {
@@ -45,7 +47,11 @@ final class Procedure {
 
     private final Set<String> clients = new HashSet<>();
 
-    private Procedure(List<Verdict> verdicts) {
+    /** The instance labels of the objects that later turns apply, by file; an empty one for none. */
+    private final Map<String, Set<String>> later;
+
+    private Procedure(List<Verdict> verdicts, Map<String, Set<String>> later) {
+        this.later = later;
         this.verdicts = verdicts;
     }
 
@@ -69,8 +75,8 @@ final class Procedure {
      *
      * @param applied the documents of the new version that are new or differ
      */
-    static List<Step> steps(List<Verdict> verdicts, List<Document> applied) {
-        return new Procedure(verdicts)
+    static List<Step> steps(List<Verdict> verdicts, List<Document> applied, Map<String, Set<String>> later) {
+        return new Procedure(verdicts, later)
                 .steps(applied).stream()
                         .map(step -> new Step(step.key(), step.title(), Action.distinct(step.actions())))
                         .toList();
@@ -213,13 +219,31 @@ final class Procedure {
     }
 
     /** What has to be applied for the document: its file or its kustomization. */
-    private static String file(Document document) {
+    static String file(Document document) {
         Kustomized kustomized = document.kustomized();
         if (kustomized != null) {
             return kustomized.folder();
         }
         Position position = document.root().position();
         return position.equals(Position.NONE) || position.file().equals(Snapshot.STANDARD_INPUT) ? "" : position.file();
+    }
+
+    /** Narrows a {@code kubectl apply} to this turn. If labels cannot do that, it has no command, and gets a note. */
+    private Operation.Apply withoutLaterTurns(Operation.Apply file, Set<String> notes) {
+        Set<String> others = later.getOrDefault(file.source(), Collections.emptySet());
+        if (others.isEmpty() || file.source().isEmpty()) {
+            return file;
+        }
+        Set<String> own =
+                file.documents().stream().map(TurnOrder::instance).collect(Collectors.toCollection(TreeSet::new));
+        if (!Collections.disjoint(own, others)) {
+            notes.add("Move its objects to a separate file for this, or use statefulstack apply.");
+            return new Operation.Apply("", "", file.documents());
+        }
+        String stacks = Labels.INSTANCE
+                + (own.contains("") ? " notin (" + String.join(",", others) : " in (" + String.join(",", own)) + ")";
+        return new Operation.Apply(
+                file.source(), file.selector().isEmpty() ? stacks : file.selector() + "," + stacks, file.documents());
     }
 
     /** What is applied at the same time. */
@@ -259,7 +283,7 @@ final class Procedure {
                         checks.addAll(remedy.preconditions());
                     }
                 }
-                Action action = new Action(file, null).requiring(List.copyOf(checks));
+                Action action = new Action(withoutLaterTurns(file, notes), null).requiring(List.copyOf(checks));
                 apply.add(deletesData ? action.deletingData() : action);
             }
             List<Action> all = new ArrayList<>(stop);

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +110,16 @@ public final class Remedy {
 
     boolean isFirst() {
         return isFirst;
+    }
+
+    /** Returns the actions of all its steps. */
+    List<Action> actions() {
+        List<Action> all = new ArrayList<>();
+        List.of(stop, replace, start, then).forEach(all::addAll);
+        Stream.of(before, justBefore, awaited, after)
+                .flatMap(Collection::stream)
+                .forEach(step -> all.addAll(step.actions()));
+        return all;
     }
 
     /** Whether a step deletes data, or ends the possibility of a rollback. */

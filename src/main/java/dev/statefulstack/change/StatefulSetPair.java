@@ -57,11 +57,16 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
     /** Returns the fields of the spec that differ, apart from the containers' images. */
     public List<String> changesBesidesImages() {
         return Comparison.of(before.document(), after.document()).found().stream()
-                .filter(difference ->
-                        difference.startsWith("spec") && !difference.path(0).endsWith("].image"))
+                .filter(difference -> difference.startsWith("spec")
+                        && !difference.path(0).endsWith("].image")
+                        && !isOtherMemory(difference))
                 .map(StackDifferences::option)
                 .distinct()
                 .toList();
+    }
+
+    private static boolean isOtherMemory(Difference difference) {
+        return difference.path(0).matches(".*]\\.resources\\.(requests|limits)\\.memory");
     }
 
     /** How many of the old members are left. */

@@ -65,7 +65,8 @@ final class Scaling {
                     "Relocate the shards from " + removed + ", and continue when the allocation shows none left there."
                             + password,
                     List.of(
-                            curl(server, "PUT", "_cluster/settings", allocation("\"" + removed + "\"")),
+                            curl(server, "PUT", "_cluster/settings", allocation("\"" + removed + "\""))
+                                    .undoneBy(curl(server, "PUT", "_cluster/settings", allocation("null"))),
                             curl(server, "GET", "_cat/allocation?v", "").repeatedWhile(withShards(set.removedPods()))));
             remedy.after(
                     "clear-allocation-filter",
@@ -77,7 +78,12 @@ final class Scaling {
                     "exclude-voters:" + set.after().name(),
                     "Exclude " + removed + " from the voting configuration." + password,
                     List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "")
-                            .disrupting()));
+                            .disrupting()
+                            .undoneBy(curl(
+                                    server,
+                                    "DELETE",
+                                    "_cluster/voting_config_exclusions?wait_for_removal=false",
+                                    ""))));
             remedy.after(
                     "clear-voting-exclusions",
                     "Clear the voting exclusions after the pods have terminated.",

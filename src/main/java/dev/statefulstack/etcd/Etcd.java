@@ -151,11 +151,21 @@ public final class Etcd {
         for (String member : setting(server, "--initial-cluster").split(",", -1)) {
             if (member.startsWith(added + "=")) {
                 String url = member.substring(added.length() + 1);
-                commands.add(Actions.of(set, etcdctl(peer, server, "member", "add", added, "--peer-urls=" + url))
+                Action add = Actions.of(set, etcdctl(peer, server, "member", "add", added, "--peer-urls=" + url))
                         .disrupting()
                         .repeatedWhile(TOO_EARLY)
                         .confirmedBy(etcdctl(peer, server, "member", "list"), Pattern.quote(url))
-                        .doneIf("Peer URLs already exists"));
+                        .doneIf("Peer URLs already exists");
+                // A member has no name until it has started. A single member loses its quorum until the second one
+                // runs.
+                Operation remove = new Operation.ExecWithId(
+                        etcdctl(peer, server, "member", "remove"),
+                        etcdctl(peer, server, "member", "list"),
+                        ", unstarted, , " + url + ",");
+                commands.add(
+                        set.replicas() == 1
+                                ? add.pointOfNoReturn()
+                                : add.undoneBy(Actions.of(set, remove).repeatedWhile(TOO_EARLY)));
             }
         }
         return commands;
@@ -167,7 +177,7 @@ public final class Etcd {
                 etcdctl(peer, server, "member", "remove"),
                 etcdctl(peer, server, "member", "list"),
                 ", " + removed + ",");
-        return Actions.of(set, remove).disrupting().repeatedWhile(TOO_EARLY);
+        return Actions.of(set, remove).disrupting().pointOfNoReturn().repeatedWhile(TOO_EARLY);
     }
 
     private static Remedy shrink(StatefulSetPair set) {

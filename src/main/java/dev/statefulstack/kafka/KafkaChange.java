@@ -368,7 +368,8 @@ public final class KafkaChange implements SystemComparison {
                                             + " and the cluster is healthy, finalize the upgrade to enable the new"
                                             + " features. You cannot roll back to " + was + " afterwards."
                                             + tools.manualLoginHint(),
-                                    tools.loggedIn(List.of(upgrade.endingRollback()))));
+                                    tools.loggedIn(
+                                            List.of(upgrade.endingRollback().pointOfNoReturn()))));
         }
 
         void image() {

@@ -24,6 +24,7 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,8 @@ final class MajorUpgrade {
 
     /** What {@code doctor} says about a member whose image does not fit its data. */
     static final String WRONG_IMAGE =
-            "if statefulstack apply began an upgrade, run that command again. Otherwise the data is unchanged."
-                    + " Roll back to the old tag with kubectl, Argo CD or Flux, and then run statefulstack apply with the new one";
+            "if statefulstack status shows an unfinished apply, finish it. If the primary runs the new version, run statefulstack replace"
+                    + " for this member. Only if no member has new data, roll back to the old tag with kubectl, Argo CD or Flux, and then run statefulstack apply with the new one";
 
     private static final int FREE_MEGABYTES = 500;
 
@@ -212,7 +213,8 @@ final class MajorUpgrade {
 
     /** Patroni's state has the old system identifier and timelines. */
     private List<Action> cutOver() {
-        List<Action> actions = new ArrayList<>(List.of(jobs.onVolume("start").endingRollback()));
+        List<Action> actions =
+                new ArrayList<>(List.of(jobs.onVolume("start").endingRollback().pointOfNoReturn()));
         if (now.variable(Patroni.ETCD) == null) {
             actions.add(Actions.delete(
                             set.document(), Selection.matching(PatroniChange.selector(now), ResourceType.CONFIG_MAP))
@@ -234,6 +236,24 @@ final class MajorUpgrade {
                 String image = Nodes.text(Nodes.named(containers, Nodes.text(former.get(i), "name")), "image");
                 if (!image.isEmpty() && !image.equals(Nodes.text(former.get(i), "image"))) {
                     images.add(FieldValue.of(image, "spec", "template", "spec", list, Integer.toString(i), "image"));
+                }
+                // A correction of an unfinished upgrade may bring more memory.
+                for (String bound : List.of("requests", "limits")) {
+                    String memory = Nodes.text(
+                            Nodes.named(containers, Nodes.text(former.get(i), "name")), "resources", bound, "memory");
+                    String was = Nodes.text(former.get(i), "resources", bound, "memory");
+                    if (!memory.isEmpty() && !was.isEmpty() && !Quantities.isEqual(memory, was)) {
+                        images.add(FieldValue.of(
+                                memory,
+                                "spec",
+                                "template",
+                                "spec",
+                                list,
+                                Integer.toString(i),
+                                "resources",
+                                bound,
+                                "memory"));
+                    }
                 }
             }
         }

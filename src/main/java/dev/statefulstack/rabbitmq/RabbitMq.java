@@ -185,8 +185,10 @@ public final class RabbitMq {
      */
     private static Remedy shrink(StatefulSetPair set) {
         List<String> removed = set.removedPods();
-        List<Action> commands =
-                removed.stream().flatMap(pod -> removal(set, pod).stream()).toList();
+        List<Action> commands = removed.stream()
+                .flatMap(pod -> removal(set, pod).stream())
+                .map(Action::pointOfNoReturn)
+                .toList();
         // A forgotten node whose container restarts can join again through peer discovery.
         Consumer<Console> haveLeft = console -> removed.stream()
                 .filter(pod -> isListed(console, set, "disk_nodes", pod))

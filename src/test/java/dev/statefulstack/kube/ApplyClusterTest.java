@@ -105,7 +105,7 @@ class ApplyClusterTest {
     }
 
     private void nothingIsLeft(String namespace) {
-        assertThat(get(namespace, "configmaps,secrets,leases -o name")).doesNotContain("statefulstack-apply");
+        assertThat(get(namespace, "configmaps,secrets,leases -o name")).doesNotContain("statefulstack-");
     }
 
     @Test
@@ -232,8 +232,8 @@ class ApplyClusterTest {
         assertThat(get("apply-upgrade", "leases")).isEmpty();
         assertThat(expect(3, apply("--yes --delete-data m.yaml"))).contains("paused before step 2", "--end-rollback");
         assertThat(calls()).noneMatch(call -> call.contains(" exec "));
-        assertThat(get("apply-upgrade", "configmaps -l statefulstack.dev/apply -o yaml"))
-                .contains("step: \"2\"")
+        assertThat(get("apply-upgrade", "configmaps -l statefulstack.dev/operation -o yaml"))
+                .contains("apply.arguments: --end-rollback")
                 .doesNotContain("kafka-features");
 
         expect(0, apply("--yes --end-rollback m.yaml"));
@@ -249,17 +249,19 @@ class ApplyClusterTest {
         write(ring.replicas(3).yaml());
         interrupt("TERM", "decommission", "--yes m.yaml");
         expect(0, run("""
-                kubectl -n apply-edited patch -p '{"data": {"step": "2", "command": "0"}}' \\
-                  "$(kubectl -n apply-edited get configmaps -l statefulstack.dev/apply -o name)"
+                kubectl -n apply-edited patch -p '{"data": {"apply.steps": "apply"}}' \\
+                  "$(kubectl -n apply-edited get configmaps -l statefulstack.dev/operation -o name)"
                 """));
 
-        assertThat(expect(3, apply("--yes m.yaml"))).contains("remaining steps are dropped", "add --delete-data");
+        assertThat(expect(1, apply("--yes m.yaml"))).contains("was edited");
+        assertThat(expect(3, apply("--yes --accept-risk unfinished-operation m.yaml")))
+                .contains("add --delete-data");
         assertThat(calls()).anyMatch(call -> call.contains("decommission"));
 
         // The member is back, so deleting its PVC is no longer the next step.
         expect(0, run("kubectl -n apply-edited scale statefulset ring --replicas=4"));
         assertThat(expect(3, apply("--delete-data m.yaml")))
-                .contains("remaining steps are dropped")
+                .contains("abandons the unfinished apply")
                 .doesNotContain("continues at");
     }
 

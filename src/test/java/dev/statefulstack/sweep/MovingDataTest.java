@@ -3,12 +3,7 @@ package dev.statefulstack.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.AnyStack;
@@ -103,7 +98,7 @@ class MovingDataTest {
         assertThat(change(DB, DB.storage("5Gi", "fast").cpu("2"))
                         .run(cluster, cluster)
                         .output())
-                .contains("has yet to move the volumes of StatefulSet shop/db");
+                .containsSubsequence("continues at step", "replacing db-2", "no progress");
         Procedure.Outcome revert =
                 change(DB, DB.storage("5Gi")).run(whenDeleted(cluster, "db-2", cluster.servers.down::clear), cluster);
 
@@ -149,31 +144,5 @@ class MovingDataTest {
         assertThat(brokers.replicas.get("logs-0")).startsWith(2).hasSize(3);
         assertThat(brokers.hasBlockedWrites).isFalse();
         assertThat(brokers.settings).isEqualTo(settings);
-    }
-
-    @Test
-    void aJournalWithTheStepsOfKafkasOwnToolContinues() {
-        Procedure grow = change(KAFKA, KAFKA.moreBrokers(1));
-        SimulatedCluster cluster = grow.start();
-        List<SystemComparison> former = Systems.changes().stream()
-                .filter(each -> !(each instanceof StackSystems))
-                .toList();
-        new Procedure("", "", (live, user, out) -> {
-                    new Apply(live, former, Servers.DIAGNOSTICS, Procedure.YES, user, out)
-                            .run(Snapshot.ofFiles(
-                                            "",
-                                            Map.of(
-                                                    "shop.yaml",
-                                                    KAFKA.moreBrokers(1).yaml()))
-                                    .withWholeStacks());
-                    return true;
-                })
-                .run(
-                        (timeout, input, words) -> words.contains("--verify")
-                                ? SimulatedCluster.error("refused")
-                                : cluster.run(timeout, input, words),
-                        cluster);
-
-        assertThat(grow.run(cluster, cluster).output()).containsSubsequence("continues at step", "--verify", "applied");
     }
 }

@@ -22,7 +22,9 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.Roles;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -105,10 +107,15 @@ record Procedure(String name, String before, Command command) {
         return new Procedure(name, yaml, (cluster, user, out) -> {
             LiveStack stack = stack(cluster);
             // Each run is another replacement, so the user first looks whether one is left to do.
-            if (!cluster.kube()
-                    .get("shop", "persistentvolume/pv-data-" + pod, "configmap/statefulstack-replace-" + stack.name())
-                    .isEmpty()) {
-                Replace.run(cluster, stack, pod, Servers.DIAGNOSTICS, options, user, out);
+            boolean hasBegun = !OperationRecords.read(cluster.kube(), List.of("shop"))
+                    .of(StackName.of(stack))
+                    .replacedPod()
+                    .isEmpty();
+            if (hasBegun
+                    || !cluster.kube()
+                            .get("shop", "persistentvolume/pv-data-" + pod)
+                            .isEmpty()) {
+                Replace.run(cluster, stack, pod, hasBegun, Servers.DIAGNOSTICS, options, user, out);
             }
             return true;
         });

@@ -63,7 +63,15 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Ap
                 if (stack.member(command.target()).isEmpty()) {
                     throw new UnusableInputException("no running stack has a pod '" + command.target() + "'");
                 }
-                Replace.run(cluster, stack, command.target(), Servers.DIAGNOSTICS, options, this, out);
+                Replace.run(
+                        cluster,
+                        stack,
+                        command.target(),
+                        command.has("--finish"),
+                        Servers.DIAGNOSTICS,
+                        options,
+                        this,
+                        out);
             }
             case "status" -> {
                 return status();
@@ -74,7 +82,7 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Ap
     }
 
     private int status() {
-        List<LiveStack> stacks = LiveStacks.readWithoutPods(cluster.kube(), Store.NAMESPACE, Leaders.SYSTEMS);
+        List<LiveStack> stacks = Status.stacks(cluster.kube(), Store.NAMESPACE, Leaders.SYSTEMS);
         if (stacks.isEmpty()) {
             throw new UnusableInputException("there is no stack in " + Store.NAMESPACE);
         }

@@ -77,7 +77,11 @@ final class SimulatedCluster implements Kube, Timer {
                 store.objects.containsKey(call.words.get(0)) ? ok(servers.catalog()) : notFound(call.words.get(0));
             case "apply" -> apply(call, input);
             case "create" -> create(call, input);
-            case "replace" -> replace(Store.parse(input).get(0));
+            case "replace" ->
+                Store.parse(input).stream()
+                        .map(this::replace)
+                        .reduce((one, next) -> one.isSuccess() ? next : one)
+                        .orElseThrow();
             case "exec" -> exec(call, input);
             case "delete" -> delete(call);
             case "wait", "status" -> await(call);

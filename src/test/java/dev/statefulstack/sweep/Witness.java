@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Witness {
     /** What commands keep for themselves: the lock, the journal, and Jobs with their own names. */
     private static final Pattern OWN = Pattern.compile(
-            ".*/statefulstack-(apply|restart|replace|rebalance|suspended).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
+            ".*/statefulstack-(operation|apply|restart|replace|rebalance|suspended).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
 
     /** The keys of the objects that commands have deleted, apart from their own. */
     final Set<String> deleted = new TreeSet<>();
@@ -150,7 +150,8 @@ final class Witness {
                         .anyMatch(pod -> servers.secretsOf(pod).containsValue(servers.password))));
         store.objects.forEach((key, object) -> {
             // A Lease that a killed run leaves expires, and a finished Job from a CronJob is history.
-            boolean isJournal = key.matches(".*/statefulstack-(apply|restart|replace|rebalance|suspended)-.*");
+            boolean isJournal =
+                    key.matches(".*/statefulstack-(operation|apply|restart|replace|rebalance|suspended)-.*");
             boolean isHistory = key.startsWith("job/statefulstack-probe-")
                     || (key.startsWith("job/") && object.path("metadata").has("ownerReferences"));
             if (isJournal || !(OWN.matcher(key).matches() || isHistory)) {

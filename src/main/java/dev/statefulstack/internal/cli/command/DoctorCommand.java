@@ -6,11 +6,13 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.daily.Operations;
 import dev.statefulstack.internal.ops.daily.Suspensions;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
 import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.Question;
 import dev.statefulstack.internal.ops.drift.Drift;
+import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.secrets.CertificateExpiry;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
@@ -130,6 +132,16 @@ final class DoctorCommand implements Callable<Integer> {
             List<Document> objects = new ArrayList<>();
             ClusterReader reader = new ClusterReader(cluster.kube(), Duration.ofSeconds(timeout), problems);
             Doctor doctor = file == null ? ofCluster(reader, objects) : ofFile(file, objects, problems);
+            Operations operations = file == null
+                    ? Operations.read(
+                            cluster.kube(),
+                            namespace == null ? "" : namespace,
+                            LiveStacks.in(objects, Systems.administrations()))
+                    : Operations.NONE;
+            commands.out.print(operations.report());
+            if (!doctor.hasStatefulSets() && !operations.unfinished().isEmpty()) {
+                return 1;
+            }
             if (!doctor.hasStatefulSets()) {
                 return refuse(problems.isEmpty() ? noStatefulSetMessage() : String.join("\n", problems));
             }
@@ -153,6 +165,7 @@ final class DoctorCommand implements Callable<Integer> {
                 commands.out.println(file == null ? NOT_ASKED : NOT_READ);
             }
             return report.isHealthy()
+                            && operations.unfinished().isEmpty()
                             && !drift.hasErrors()
                             && suspended.isEmpty()
                             && certificates.stream().noneMatch(CertificateExpiry::hasExpired)

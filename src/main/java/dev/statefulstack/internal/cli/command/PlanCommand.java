@@ -7,6 +7,7 @@ import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
+import dev.statefulstack.internal.ops.daily.Operations;
 import dev.statefulstack.internal.ops.drift.PlanDrift;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.script.Problem;
@@ -152,6 +153,14 @@ final class PlanCommand implements Callable<Integer> {
                         .change(was, to, prune)
                         .appliedBy(new Applier(appliedBy.tool(), prune && appliedBy != By.kubectl));
                 changes.put(comparison.environment(), change);
+                if (comparison.cluster() != null) {
+                    Operations.ofManifests(
+                                    comparison.cluster().kube(),
+                                    comparison.now().documents())
+                            .forEach(record -> Objects.requireNonNull(main)
+                                    .err
+                                    .print("note: apply may have other steps, because " + record.report()));
+                }
                 String differences = comparison.cluster() == null
                         ? ""
                         : drift.add(comparison.environment(), comparison.cluster(), comparison.now(), change);

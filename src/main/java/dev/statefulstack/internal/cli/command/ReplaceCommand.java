@@ -47,6 +47,11 @@ final class ReplaceCommand implements Callable<Integer> {
             description = "Continues although a member that is down has the only copy of some data.")
     private final List<String> acceptedRisks = new ArrayList<>();
 
+    @Option(
+            names = "--finish",
+            description = "Only ends an interrupted replacement of this member, and begins no new one.")
+    private boolean finish;
+
     @Mixin
     private final DisruptionOptions flags = new DisruptionOptions();
 
@@ -60,6 +65,7 @@ final class ReplaceCommand implements Callable<Integer> {
                     named.cluster(),
                     named.stack(),
                     input.name(),
+                    finish,
                     Systems.diagnostics(),
                     options,
                     flags.user(commands, named.cluster()),

@@ -4,6 +4,7 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.daily.Status;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -87,7 +88,7 @@ final class StackInput {
 
     /** Finds the stack that NAME selects, or else all of the manifests, or else all in the namespace. */
     Found allWithoutPods(PrintStream err) throws Problem {
-        return find(err, hasName(), LiveStacks::readWithoutPods);
+        return find(err, hasName(), Status::stacks);
     }
 
     private interface Lookup {

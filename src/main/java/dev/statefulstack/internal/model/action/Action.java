@@ -38,6 +38,8 @@ public final class Action {
     private boolean isManual;
     private boolean needsPrevious;
     private boolean beginsDowntime;
+    private boolean isPointOfNoReturn;
+    private List<Action> undo = List.of();
     private @Nullable Confirmation confirmation;
     private String done = "";
     private String pending = "";
@@ -57,6 +59,8 @@ public final class Action {
         copy.isManual = isManual;
         copy.needsPrevious = needsPrevious;
         copy.beginsDowntime = beginsDowntime;
+        copy.isPointOfNoReturn = isPointOfNoReturn;
+        copy.undo = undo;
         copy.confirmation = confirmation;
         copy.done = done;
         copy.pending = pending;
@@ -77,6 +81,16 @@ public final class Action {
 
     public Action deletingData() {
         return with(operation, copy -> copy.impact = Impact.DELETES_DATA);
+    }
+
+    /** Once it may have begun, its procedure can only finish: the former manifests no longer describe the servers. */
+    public Action pointOfNoReturn() {
+        return with(operation, copy -> copy.isPointOfNoReturn = true);
+    }
+
+    /** Sets what takes it back if its procedure is abandoned. That must also succeed if the action has had no effect. */
+    public Action undoneBy(Action other) {
+        return with(operation, copy -> copy.undo = List.of(other));
     }
 
     /** A person has to run it: it prompts, or needs a decision. */
@@ -159,6 +173,16 @@ public final class Action {
         return isManual
                 ? List.of()
                 : operation.permissions(namespace()).stream().distinct().toList();
+    }
+
+    /** See {@link #pointOfNoReturn}. The deletion of a PVC always is one. */
+    public boolean isPointOfNoReturn() {
+        return isPointOfNoReturn || (operation instanceof Write.Delete && operation.impact() == Impact.DELETES_DATA);
+    }
+
+    /** See {@link #undoneBy}. */
+    public List<Action> undo() {
+        return undo;
     }
 
     public boolean isManual() {

@@ -86,7 +86,7 @@ final class ActionRunner {
             return;
         }
         if (operation instanceof Operation.RunJob run) {
-            new JobRunner(kube, waiter, log, timeout, outcomes).run(run.job());
+            jobs().run(run.job());
             return;
         }
         if (line.isEmpty()) {
@@ -119,6 +119,10 @@ final class ActionRunner {
         } else {
             throw new IllegalArgumentException("only a person runs " + line);
         }
+    }
+
+    JobRunner jobs() {
+        return new JobRunner(kube, waiter, log, timeout, outcomes);
     }
 
     /** Sends the documents on standard input: what is applied is what was planned, even if a file changes meanwhile. */

@@ -7,12 +7,12 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.backups.RestorePreview;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
 import java.io.PrintStream;
+import java.util.Collections;
 import java.util.List;
 
 /** Takes a cluster to the state of some manifests: plans, asks, locks, creates the prerequisites, and runs the steps. */
@@ -28,7 +28,7 @@ public final class Apply {
     }
 
     private final Cluster cluster;
-    private final Kube kube;
+
     private final List<SystemComparison> systems;
     private final List<Diagnostics> diagnostics;
     private final Options options;
@@ -48,7 +48,6 @@ public final class Apply {
         this.options = options;
         this.user = user;
         this.out = out;
-        kube = cluster.kube();
     }
 
     /**
@@ -68,9 +67,9 @@ public final class Apply {
         }
         out.println(cluster.contextLine());
         Target target = new Target(manifests);
-        Survey survey = Survey.of(cluster, kube, target);
-        Planner planner = new Planner(cluster, kube, target, systems);
-        Proposal proposal = planner.propose(survey, options);
+        Survey survey = Survey.of(cluster, target);
+        Planner planner = new Planner(cluster, target, systems, options);
+        Proposal proposal = planner.propose(survey, Collections.emptySet(), Collections.emptySet());
         SecretPlan secrets = SecretPlan.of(target.documents(), systems, cluster);
         Certificates certificates =
                 new Certificates(secrets.certificates(target.documents()), proposal, systems, options);
@@ -103,14 +102,14 @@ public final class Apply {
         Session session = new Session(cluster, diagnostics, options, user, out);
         survey.missingNamespaces().forEach(namespace -> createNamespace(namespace, session.log));
         planner.checkNewNamespaces(survey.missingNamespaces());
-        session.locked(target.namespaces(), () -> {
-            Preflight.check(
-                    session,
-                    proposal.schedule().actionsFrom(proposal.start(), options),
-                    proposal.journal().baseline().objects().documents(),
-                    target.documents());
+        Rounds rounds = new Rounds(
+                session, planner, systems, proposal, certificates.renewedStacks(), next -> approve(next, hasDetails));
+        session.locked(rounds.firstLocks(), () -> {
+            rounds.preflightFirst();
             suspension.around(
-                    session, hasSteps(proposal, secrets), () -> execute(session, proposal, secrets, certificates));
+                    session,
+                    hasSteps(proposal, secrets),
+                    () -> execute(session, rounds, proposal, secrets, certificates));
             drift.run(session);
             session.log.heading("applied");
         });
@@ -131,20 +130,27 @@ public final class Apply {
         }
     }
 
-    private void execute(Session session, Proposal proposal, SecretPlan secrets, Certificates certificates) {
-        Survey survey = proposal.survey();
-        if (!Survey.of(cluster, kube, survey.target()).fingerprint().equals(survey.fingerprint())) {
-            throw StoppedException.failed("the cluster has changed since the plan was made, so no step was run"
-                    + "\n  fix: run the same command again");
+    /** Prints the plan of a later round, and throws unless it may run. */
+    private void approve(Proposal next, boolean hasDetails) {
+        SecretPlan secrets = SecretPlan.of(next.manifests(), systems, cluster);
+        Certificates certificates = new Certificates(secrets.certificates(next.manifests()), next, systems, options);
+        out.print("\n" + new Preview(next, secrets, certificates, options, cluster.context()).text(hasDetails));
+        out.flush();
+        next.check(options);
+        certificates.check();
+        if (!user.approves()) {
+            throw StoppedException.paused("nothing was changed. To apply the plan, answer yes or add --yes");
         }
-        proposal.superseded().forEach(entry -> Journal.delete(kube, entry.namespace(), entry.name()));
+    }
+
+    private void execute(
+            Session session, Rounds rounds, Proposal proposal, SecretPlan secrets, Certificates certificates) {
+        rounds.checkFirst();
         secrets.create(message ->
                 KubectlText.inContext(cluster.context(), message).lines().forEach(session.log::heading));
         certificates.around(session, () -> {
             if (hasSteps(proposal, secrets)) {
-                LastApplied.record(cluster, survey.managedObjects());
-                new Execution(proposal, session, systems)
-                        .run(!secrets.in(State.MISSING).isEmpty());
+                rounds.run(!secrets.in(State.MISSING).isEmpty());
             }
         });
     }

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.secrets.CertificatePlan;
 import dev.statefulstack.internal.ops.secrets.CertificateStatus;
 import dev.statefulstack.internal.ops.secrets.CertificateStatus.Renewer;
@@ -94,7 +95,11 @@ final class Certificates {
             return rolls ? Response.AWAIT_BEFORE : Response.AWAIT_AFTER;
         }
         // A procedure that has begun may have stopped all servers.
-        if (!rolls || proposal.resumed() != null || (!status.hasExpired() && acceptsNames(status))) {
+        if (!rolls
+                || servers(status)
+                        .anyMatch(
+                                set -> proposal.owners().isIn(set.document(), proposal.with(Resolution.Kind.CONTINUE)))
+                || (!status.hasExpired() && acceptsNames(status))) {
             return Response.WARN;
         }
         return isReplaced(status) ? Response.AWAIT_BEFORE : Response.PAUSE;
@@ -115,8 +120,7 @@ final class Certificates {
     /** Whether this change has a new source for the Secret, such as a SealedSecret, which may be the fix. */
     private boolean isReplaced(CertificateStatus status) {
         Document controller = status.controller();
-        return controller != null
-                && Schedule.names(proposal.schedule().applied()).contains(controller.toString());
+        return controller != null && Schedule.names(proposal.applied()).contains(controller.toString());
     }
 
     private List<CertificateStatus> with(Response... responses) {
@@ -128,6 +132,15 @@ final class Certificates {
     /** Whether there is nothing to renew or wait for. */
     boolean isEmpty() {
         return with(Response.RENEW, Response.AWAIT_BEFORE, Response.AWAIT_AFTER).isEmpty();
+    }
+
+    /** Returns the stacks whose servers get a renewed certificate. */
+    Set<StackName> renewedStacks() {
+        return proposal.owners()
+                .of(with(Response.RENEW).stream()
+                        .flatMap(Certificates::servers)
+                        .map(Workload::document)
+                        .toList());
     }
 
     /** One entry for the printed plan per certificate. */

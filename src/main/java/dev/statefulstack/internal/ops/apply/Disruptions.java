@@ -42,14 +42,17 @@ final class Disruptions {
     /** Whether an earlier step has begun to stop the stacks that call {@code stopped()}. */
     private boolean hasStopBegun;
 
-    /** @param baseline the objects before the first step */
-    Disruptions(Change change, Schedule schedule, Target target, List<Document> baseline) {
-        namespaces = target.namespaces();
+    Disruptions(Proposal proposal, Schedule schedule) {
+        Change change = proposal.change();
+        namespaces = proposal.survey().target().namespaces();
         steps = schedule.steps();
-        index(target.documents(), systems);
+        index(proposal.manifests(), systems);
         index(change.leftAlone(), systems);
-        index(baseline, former);
-        change.verdicts().forEach(this::classify);
+        index(proposal.baseline(), former);
+        change.verdicts().stream()
+                .filter(verdict ->
+                        proposal.owners().isIn(verdict.spot().object().document(), schedule.stacks()))
+                .forEach(this::classify);
         int firstApply = schedule.firstApply();
         for (Step step : steps) {
             guards.add(guards(step, guards.size() > firstApply));

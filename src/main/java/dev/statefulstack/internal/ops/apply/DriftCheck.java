@@ -8,6 +8,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.drift.StackDrift;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.StackName;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
@@ -38,11 +39,10 @@ record DriftCheck(Cluster cluster, List<Document> documents, PrintStream out) {
             conclude(drift);
             return;
         }
-        session.locked(
-                outdated.stream().map(LiveStack::namespace).distinct().sorted().toList(), () -> {
-                    run(session);
-                    session.log.heading("the servers have all that is declared");
-                });
+        session.locked(outdated.stream().map(StackName::of).toList(), () -> {
+            run(session);
+            session.log.heading("the servers have all that is declared");
+        });
     }
 
     /**

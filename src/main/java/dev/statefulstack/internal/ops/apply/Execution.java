@@ -1,154 +1,290 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Wait;
+import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Runs the steps of a proposal in order, and saves its position before each action. */
+/**
+ * Runs one turn: it cleans up what its stacks abandon, runs the steps, waits for the pods, and deletes the records. It saves each stack's
+ * progress before each action, and skips what an earlier run has finished.
+ */
 final class Execution {
     private final Proposal proposal;
+    private final Schedule schedule;
     private final Session session;
     private final List<SystemComparison> systems;
-    private final Schedule schedule;
-    private final Target target;
     private final Options options;
-    private final Lock lock;
     private final ProgressLog log;
-    private final Waiter waiter;
+    private final Owners owners;
     private final ActionRunner runner;
-    private final HealthGate gate;
     private final Disruptions disruptions;
+    private final TurnProgress progress;
 
-    Execution(Proposal proposal, Session session, List<SystemComparison> systems) {
+    Execution(Proposal proposal, Schedule schedule, Session session, List<SystemComparison> systems) {
+        this.proposal = proposal;
+        this.schedule = schedule;
         this.session = session;
         this.systems = systems;
-        this.proposal = proposal;
         options = session.options;
-        lock = session.lock;
         log = session.log;
-        waiter = session.waiter;
-        gate = session.gate;
-        schedule = proposal.schedule();
-        target = proposal.survey().target();
-        Redactor ofManifests = Document.redactor(target.documents());
-        Redactor ofCluster =
-                Document.redactor(proposal.journal().baseline().objects().documents());
+        owners = proposal.owners();
+        Redactor ofManifests = Document.redactor(proposal.manifests());
+        Redactor ofCluster = Document.redactor(proposal.baseline());
         runner = session.runner(text -> Redactor.text(ofCluster.message(ofManifests.message(text))));
-        disruptions = new Disruptions(
-                proposal.change(),
-                schedule,
-                target,
-                proposal.journal().baseline().objects().documents());
+        disruptions = new Disruptions(proposal, schedule);
+        progress = new TurnProgress(proposal, schedule, session);
     }
 
-    /** @param awaitsAll whether unchanged workloads are awaited too, because they may have lacked a Secret */
+    /** @param awaitsAll whether the last turn also awaits unchanged workloads */
     void run(boolean awaitsAll) {
+        boolean isLast =
+                schedule.equals(proposal.schedules().get(proposal.schedules().size() - 1));
+        List<Document> awaited = awaited(isLast && awaitsAll);
         int last = schedule.steps().size();
-        Position start = proposal.start();
-        runner.watch(servers(awaitsAll));
-        StoppedException.within("the Jobs cannot be created again: ", "", () -> createDeletedJobs(start));
-        for (int step = start.step(); step < last; step++) {
-            run(step, step == start.step() ? start.action() : -1);
+        LastApplied.record(
+                session.cluster,
+                proposal.survey().managedObjects().stream()
+                        .filter(this::isOwnOrShared)
+                        .toList());
+        runner.watch(servers(awaited));
+        StoppedException.within(
+                "stopped before the steps: ",
+                "\nRun the same command to continue. If these manifests repair the stack, add --repair.",
+                this::prepare);
+        for (int step = progress.start().step(); step < last; step++) {
+            run(step);
         }
-        log.heading(heading(last) + Schedule.FINAL_WAIT);
+        if (isLast) {
+            log.heading("step " + (proposal.steps() + 1) + "/" + (proposal.steps() + 1) + ": " + Schedule.FINAL_WAIT);
+        }
         StoppedException.within(
                 "the workloads are not ready: ", "\nRun the same command to keep waiting, or apply a fix.", () -> {
-                    save(Position.before(last));
+                    progress.save(Position.before(last));
                     if (schedule.firstApply() == last) {
-                        runner.apply(schedule.unplanned());
+                        runner.apply(unplanned());
                     }
-                    waiter.untilAll(
-                            options.timeout(), awaited(awaitsAll), servers(awaitsAll), WorkloadStatus::isComplete);
+                    session.waiter.untilAll(options.timeout(), awaited, servers(awaited), WorkloadStatus::isComplete);
                 });
-        proposal.journal().delete();
+        StoppedException.within("stopped in the cleanup: ", "\nRun the same command to continue.", () -> {
+            for (StackName stack : progress.stacks()) {
+                cleanup(stack).settle(false);
+                cleanup(stack).dropObsolete();
+            }
+            new Journal(session.records).delete(progress.stacks());
+        });
     }
 
-    /** A Job that was deleted since an earlier run has not succeeded. */
-    private void createDeletedJobs(Position start) {
+    private void prepare() {
+        boolean movesVolumes = schedule.positions().stream()
+                .anyMatch(each -> schedule.action(each).operation() instanceof Operation.MoveVolumes);
+        for (StackName stack : schedule.stacks()) {
+            Resolution resolution = proposal.resolutions().get(stack);
+            if (resolution != null && !resolution.undo().isEmpty()) {
+                cleanup(stack).undo(resolution, runner);
+            }
+            if (!options.isRepair() && (resolution == null || resolution.kind() == Kind.ABANDON)) {
+                cleanup(stack).settle(movesVolumes);
+            } else if (!options.isRepair() && !movesVolumes) {
+                cleanup(stack).settleReplacement();
+            }
+        }
+        // A Job that was deleted since has not succeeded. A correction may have new objects, which later steps need.
         List<Document> live = proposal.survey().objects().documents();
-        runner.apply(schedule.appliedBefore(start).stream()
-                .filter(job -> job.kind().equals("Job") && !WorkloadStatus.hasTtl(job))
-                .filter(job -> live.stream().noneMatch(object -> AppliedManifest.isSame(object, job)))
+        runner.apply(progress.appliedEarlier().stream()
+                .filter(each -> !WorkloadStatus.hasTtl(each) && !each.kind().equals("StatefulSet"))
+                .filter(each -> Footprint.find(live, each).isEmpty()
+                        || (!WorkloadStatus.exists(each)
+                                && (owners.of(each).isEmpty()
+                                        || resolution(each)
+                                                .filter(Resolution::rewritesTemplate)
+                                                .isPresent())))
                 .toList());
     }
 
-    /** A system that the change does not touch cannot fail it. */
-    private List<Document> awaited(boolean awaitsAll) {
-        Set<String> changed = Schedule.names(schedule.applied());
-        return target.documents().stream()
-                .filter(WorkloadStatus::exists)
-                .filter(workload -> awaitsAll || changed.isEmpty() || changed.contains(workload.toString()))
+    private Cleanup cleanup(StackName stack) {
+        return new Cleanup(
+                session,
+                stack,
+                Objects.requireNonNull(proposal.goals().get(stack)).manifests(),
+                systems);
+    }
+
+    private Optional<Resolution> resolution(@Nullable Document object) {
+        return owners.of(object).map(proposal.resolutions()::get);
+    }
+
+    /** Whether the object's stack finishes with older manifests, which the next round replaces. */
+    private boolean isOutdated(@Nullable Document object) {
+        return resolution(object)
+                .filter(each -> each.kind() == Kind.CONTINUE && !each.isScript())
+                .isPresent();
+    }
+
+    private boolean isOwnOrShared(Document object) {
+        return owners.of(object).map(schedule.stacks()::contains).orElse(true);
+    }
+
+    /**
+     * Returns the manifests that no step names: unchanged objects, and Secrets, which {@code plan} does not compare. Unchanged workloads
+     * are left out, because applying one could undo an earlier step, such as a patch that keeps its volumes.
+     */
+    private List<Document> unplanned() {
+        Set<String> planned = Schedule.names(proposal.applied());
+        return proposal.manifests().stream()
+                .filter(each -> !WorkloadStatus.exists(each) && !planned.contains(each.toString()))
+                .filter(each -> each.kind().equals("Secret") || (isOwnOrShared(each) && !isOutdated(each)))
                 .toList();
     }
 
-    /** The StatefulSets and Deployments of the stacks that the run waits for. */
-    private List<Document> servers(boolean awaitsAll) {
-        Set<String> stacks = awaited(awaitsAll).stream().map(Document::stackId).collect(Collectors.toSet());
-        return target.documents().stream()
+    /** Returns the workloads to wait for. A system that the change does not touch cannot fail it. */
+    private List<Document> awaited(boolean awaitsAll) {
+        Set<String> changed = Schedule.names(schedule.applied());
+        return proposal.manifests().stream()
+                .filter(WorkloadStatus::exists)
+                .filter(each -> each.kind().equals("StatefulSet") || !isOutdated(each))
+                .filter(each -> awaitsAll
+                        || changed.contains(each.toString())
+                        || (changed.isEmpty() && schedule.stacks().isEmpty())
+                        || (owners.isIn(each, schedule.stacks())
+                                && (changed.isEmpty()
+                                        || resolution(each)
+                                                .filter(earlier -> earlier.kind() == Kind.ABANDON)
+                                                .isPresent())))
+                .toList();
+    }
+
+    /** Returns the StatefulSets and Deployments of the stacks that the run waits for. */
+    private List<Document> servers(List<Document> awaited) {
+        Set<String> stacks = awaited.stream().map(Document::stackId).collect(Collectors.toSet());
+        return proposal.manifests().stream()
                 .filter(workload ->
                         WorkloadStatus.exists(workload) && !workload.kind().equals("Job"))
                 .filter(workload -> stacks.contains(workload.stackId()))
                 .toList();
     }
 
-    /** @param begun the action that an earlier run has reached; -1 for none */
-    private void run(int index, int begun) {
+    private void run(int index) {
         Step step = schedule.steps().get(index);
-        log.heading(heading(index) + PlanText.titleInApply(step));
-        if (schedule.isDone(index, options)) {
-            log.line("skipped: --done " + schedule.id(index));
+        int number = schedule.number(index);
+        log.heading("step " + number + "/" + (proposal.steps() + 1) + ": " + PlanText.titleInApply(step));
+        List<Position> pending = progress.pending(index);
+        if (schedule.isDone(index, options) || pending.isEmpty()) {
+            log.line("skipped: "
+                    + (pending.isEmpty() ? "an earlier run has finished it" : "--done " + schedule.id(index)));
             return;
         }
-        // Before the first step there is nothing to remember, and a fresh plan is better than an old one.
-        if (begun < 0 && index > 0) {
-            save(Position.before(index));
-        }
-        pauseIfNeeded(index, step);
         String advice = "\nRun the same command to continue from there. If you do the step by hand, add --done "
                 + schedule.id(index) + ".";
-        StoppedException.within("stopped at step " + (index + 1) + ": ", advice, () -> {
-            if (begun < 0) {
-                disruptions.before(index).forEach(gate::pass);
-            } else {
-                disruptions
-                        .beforeResuming(new Position(index, begun), runner::notApplied)
-                        .forEach(gate::pass);
-            }
-            List<Action> actions = step.actions();
-            for (int i = Math.max(0, begun); i < actions.size(); i++) {
-                Guard guard = disruptions.beforePodDeletion(index, actions.get(i));
+        // Before the first step there is nothing to remember, and a fresh plan is better than an old one.
+        if (index > 0) {
+            StoppedException.within(
+                    "stopped at step " + number + ": ", advice, () -> progress.save(Position.before(index)));
+        }
+        pauseIfNeeded(index, step);
+        StoppedException.within("stopped at step " + number + ": ", advice, () -> {
+            passGates(index);
+            for (Position position : pending) {
+                Action action = schedule.action(position);
+                Guard guard = disruptions.beforePodDeletion(index, action);
                 if (guard != null) {
-                    gate.pass(guard, Disruptions.deletedPod(actions.get(i)));
+                    session.gate.pass(guard, Disruptions.deletedPod(action));
                 }
+                // Before the save, so that a failed precondition does not count as the point of no return.
+                action.preconditions().forEach(check -> perform(step, check));
                 // A change that is refused at once leaves nothing to continue.
-                if (index > 0 || !(actions.get(i).operation() instanceof Operation.CheckVolumes)) {
-                    save(new Position(index, i));
+                if (index > 0 || !(action.operation() instanceof Operation.CheckVolumes)) {
+                    progress.save(position);
                 }
-                if (index == schedule.firstApply() && i == 0) {
-                    runner.apply(schedule.unplanned());
+                if (index == schedule.firstApply() && position.equals(pending.get(0))) {
+                    runner.apply(unplanned());
                 }
-                perform(step, actions.get(i));
+                if (!prunesWanted(step, action)) {
+                    deleteStuckPods(action);
+                    perform(step, action);
+                }
             }
         });
     }
 
+    private void passGates(int index) {
+        for (Guard guard : disruptions.before(index)) {
+            Document set = guard.sets().stream().findFirst().orElse(null);
+            Position start = progress.start(set);
+            if (start.step() == index && start.action() >= 0) {
+                disruptions.beforeResuming(start, runner::notApplied).stream()
+                        .filter(each -> each.sets().equals(guard.sets()))
+                        .forEach(session.gate::pass);
+            } else if (start.step() <= index) {
+                session.gate.pass(takesBackMembers(guard) ? guard.midway(Guard.Scope.STAYING) : guard);
+            }
+        }
+    }
+
+    /** Whether the step removes members that an abandoned operation has added. They may never have become ready. */
+    private boolean takesBackMembers(Guard guard) {
+        return !guard.isIrreversible()
+                && guard.sets().stream()
+                        .anyMatch(set -> resolution(set)
+                                .filter(each -> each.kind() == Kind.ABANDON)
+                                .filter(each -> replicas(each.goal().baseline(), set) <= new Workload(set).replicas()
+                                        && replicas(each.objects(), set) > new Workload(set).replicas())
+                                .isPresent());
+    }
+
+    private static int replicas(List<Document> objects, Document set) {
+        return Footprint.find(objects, set)
+                .map(each -> new Workload(each).replicas())
+                .orElse(0);
+    }
+
+    /** Whether older manifests would delete an object that the script has again. */
+    private boolean prunesWanted(Step step, Action action) {
+        Document object = action.target();
+        return object != null
+                && action.operation() instanceof Write.Delete delete
+                && delete.objects().equals(Selection.of(object))
+                && isOutdated(object)
+                && !object.kind().equals("StatefulSet")
+                && Schedule.applied(step).isEmpty()
+                && Footprint.find(proposal.survey().target().documents(), object)
+                        .isPresent();
+    }
+
+    /** Deletes the unready pods that lack a corrected template, before the wait for them. The controller would wait for them too. */
+    private void deleteStuckPods(Action action) {
+        Document manifest = action.target();
+        if (manifest != null
+                && manifest.kind().equals("StatefulSet")
+                && action.operation() instanceof Wait.RolledOut
+                && resolution(manifest).filter(Resolution::rewritesTemplate).isPresent()) {
+            RunningStack.stuckPods(session, new Workload(manifest))
+                    .forEach(pod -> session.run(Actions.deletePod(new Workload(manifest), pod)));
+        }
+    }
+
     private void perform(Step step, Action action) {
-        action.preconditions().forEach(check -> perform(step, check));
+
         if (PlanText.checksSecrets(step)) {
             runner.check(action);
         } else if (action.operation() instanceof Operation.Routine routine) {
@@ -171,18 +307,9 @@ final class Execution {
         if (obstacle.isEmpty()) {
             return;
         }
-        StringBuilder text = new StringBuilder("paused before step " + (index + 1) + ": " + obstacle);
+        StringBuilder text = new StringBuilder("paused before step " + schedule.number(index) + ": " + obstacle);
         text.append("\n  ").append(step.title());
         step.commands().forEach(command -> text.append("\n    ").append(command));
         throw StoppedException.paused(text.toString());
-    }
-
-    private void save(Position position) {
-        lock.check();
-        proposal.journal().save(schedule, position);
-    }
-
-    private String heading(int step) {
-        return "step " + (step + 1) + "/" + (schedule.steps().size() + 1) + ": ";
     }
 }

@@ -44,6 +44,18 @@ record JobRunner(Kube kube, Waiter waiter, ProgressLog log, Duration timeout, Ou
         delete(job);
     }
 
+    /** Deletes the Job of an abandoned procedure. One whose pod runs may be halfway through a volume's files, so it finishes first. */
+    void end(Document job) {
+        for (Document earlier : kube.get(job.namespace(), WorkloadStatus.resource(job))) {
+            boolean hasStarted = kube.get(job.namespace(), "pods", "--selector=job-name=" + job.name()).stream()
+                    .anyMatch(pod -> Nodes.text(pod.root(), "status", "phase").equals("Running"));
+            if (hasStarted) {
+                waiter.untilFinished(timeout, job.namespace(), job.name(), () -> {});
+            }
+            delete(earlier);
+        }
+    }
+
     /** One with another image may wait forever for a mistyped tag. */
     private static boolean isRunning(Document live, Document wanted) {
         WorkloadStatus status = new WorkloadStatus(live);

@@ -1,53 +1,38 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.text.yaml.Json;
-import java.util.List;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.ops.live.StackName;
+import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
- * What an unfinished command remembers about a stack, in a ConfigMap. It lacks the stack's labels, so that no tool prunes it. It has no
- * signature, so it must not decide that a check is skipped before data is deleted.
+ * One command's section of a stack's operation record. It has no signature, so it must not decide that a check is skipped before data
+ * is deleted.
+ *
+ * @param header is stored with the first note, so that a command that has changed nothing leaves no record
  */
-record Notes(Kube kube, String namespace, String name) {
-    static Notes of(Kube kube, String command, String namespace, String stack) {
-        return new Notes(kube, namespace, "statefulstack-" + command + "-" + stack);
+record Notes(RecordStore store, StackName stack, Section section, Map<String, String> header) {
+    Notes(RecordStore store, StackName stack, Section section) {
+        this(store, stack, section, Collections.emptyMap());
     }
 
-    /** Empty if nothing is stored. */
+    String namespace() {
+        return stack.namespace();
+    }
+
+    /** Returns an empty string if nothing is stored. */
     String get(String key) {
-        return data(entry()).getOrDefault(key, "");
-    }
-
-    private List<Document> entry() {
-        return kube.get(namespace, "configmap/" + name);
-    }
-
-    private static Map<String, String> data(List<Document> entry) {
-        Map<String, String> data = new TreeMap<>();
-        entry.forEach(each -> data.putAll(Nodes.strings(each.root(), "data")));
-        return data;
+        return store.of(stack).get(section, key);
     }
 
     void put(String key, String value) {
-        List<Document> entry = entry();
-        Map<String, String> data = data(entry);
-        data.put(key, value);
-        kube.write(
-                "save the progress in the ConfigMap " + name,
-                () -> get(key).equals(value),
-                namespace,
-                Json.write(Json.object(
-                        "apiVersion", "v1", "kind", "ConfigMap", "metadata", Json.object("name", name), "data", data)),
-                entry.isEmpty() ? "create" : "replace",
-                "-f",
-                "-");
+        Map<String, String> keys = store.of(stack).section(section);
+        keys.putAll(header);
+        keys.put(key, value);
+        store.put(stack, section, keys);
     }
 
     void delete() {
-        kube.deleteConfigMap(namespace, name);
+        store.put(stack, section, Collections.emptyMap());
     }
 }

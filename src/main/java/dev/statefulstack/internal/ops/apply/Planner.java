@@ -3,203 +3,235 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.EnvironmentChange;
-import dev.statefulstack.change.FormerManifests;
-import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.StackSystems;
+import dev.statefulstack.change.Snapshots;
 import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.change.Verdict;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.change.Turn;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Decides between continuing an unfinished procedure and planning a new one. It only reads the cluster. */
+/**
+ * Plans one round of an {@code apply}. It only reads the cluster.
+ *
+ * <p>A stack whose operation continues is planned from the baseline in its record, and any other from the cluster. Unfinished procedures
+ * get a round of their own, so nothing else in the script can hold them up.
+ */
 final class Planner {
     private final Cluster cluster;
-    private final Kube kube;
     private final Target target;
-    private final List<SystemComparison> systems;
-    private final KubernetesVersion version;
+    private final Owners owners;
+    private final Comparer comparer;
+    private final Options options;
+    private final Map<StackName, List<Document>> scripts;
 
-    Planner(Cluster cluster, Kube kube, Target target, List<SystemComparison> systems) {
-        this(cluster, kube, target, systems, cluster.version());
-    }
-
-    private Planner(
-            Cluster cluster, Kube kube, Target target, List<SystemComparison> systems, KubernetesVersion version) {
+    Planner(Cluster cluster, Target target, List<SystemComparison> systems, Options options) {
         this.cluster = cluster;
-        this.kube = kube;
         this.target = target;
-        this.systems = systems;
-        this.version = version;
-    }
-
-    Proposal propose(Survey survey, Options options) {
-        for (Document entry : survey.entries()) {
-            Proposal resumed = resume(survey, entry, options);
-            if (resumed != null) {
-                return resumed;
-            }
-        }
-        // The API server rejects everything in a namespace that does not exist: see checkNewNamespaces.
-        Map<Document, String> answers =
-                dryRun(document -> !survey.missingNamespaces().contains(document.namespace()));
-        List<Integer> accepted = new ArrayList<>();
-        for (int i = 0; i < target.documents().size(); i++) {
-            if ("".equals(answers.get(target.documents().get(i)))) {
-                accepted.add(i);
-            }
-        }
-        Change change = change(survey.objects(), answers);
-        Journal journal = Journal.create(kube, target, new Baseline(survey.objects(), accepted));
-        return new Proposal(survey, change, new Schedule(change.steps(), target), journal, null, survey.entries());
-    }
-
-    /** Returns null if the entry is for other manifests, cannot be trusted, or no longer describes the cluster. */
-    private @Nullable Proposal resume(Survey survey, Document entry, Options options) {
-        if (!Journal.isFor(entry, target)) {
-            // The procedure finishes as it began, and the next apply adds the annotations.
-            Target former = new Target(FormerManifests.of(target.manifests()));
-            return Journal.isFor(entry, former)
-                            && EnvironmentChange.mismatches(survey.objects().documents(), target.documents())
-                                    .isEmpty()
-                    ? of(former).resume(survey.with(former), entry, options)
-                    : null;
-        }
-        Journal journal = Journal.load(kube, target);
-        if (journal == null) {
-            return null;
-        }
-        Map<Document, String> answers = new LinkedHashMap<>();
-        for (int index : journal.baseline().accepted()) {
-            if (index >= 0 && index < target.documents().size()) {
-                answers.put(target.documents().get(index), "");
-            }
-        }
-        Change change = change(journal.baseline().objects(), answers);
-        Schedule schedule = new Schedule(change.steps(), target);
-        Position position = journal.position(entry, schedule);
-        if (position == null) {
-            checkPruning(journal, entry, answers);
-            List<SystemComparison> former = systems.stream()
-                    .filter(system -> !(system instanceof StackSystems))
-                    .toList();
-            if (former.size() < systems.size()) {
-                return new Planner(cluster, kube, target, former, version).resume(survey, entry, options);
-            }
-        }
-        if (position == null || isOutdated(survey, journal.baseline(), schedule, position)) {
-            return null;
-        }
-        List<Document> others = new ArrayList<>(survey.entries());
-        others.remove(entry);
-        return new Proposal(survey, change, schedule, journal, schedule.resume(position, options), others);
-    }
-
-    private Planner of(Target other) {
-        return new Planner(cluster, kube, other, systems, version);
-    }
-
-    /** Throws if the unfinished procedure differs only in what it prunes. A new plan would drop all its remaining steps. */
-    private void checkPruning(Journal journal, Document entry, Map<Document, String> answers) {
-        for (boolean isWhole : List.of(true, false)) {
-            Target other = new Target(target.manifests().withWholeStacks(file -> isWhole));
-            Change change = of(other).change(journal.baseline().objects(), answers);
-            if (journal.position(entry, new Schedule(change.steps(), other)) != null) {
-                throw StoppedException.paused("nothing was changed, because an unfinished apply of these manifests "
-                        + (isWhole
-                                ? "deletes objects that they lack\n  fix: if they hold whole stacks, add --prune to continue it"
-                                : "leaves objects alone that they lack\n  fix: to continue it, pass the same file without --prune")
-                        + ". To drop its remaining steps instead, run "
-                        + KubectlText.inContext(
-                                cluster.context(),
-                                KubectlText.call(entry, "delete", "configmap,secret", entry.name())));
-            }
-        }
+        this.options = options;
+        owners = target.owners();
+        comparer = new Comparer(systems, cluster.version(), cluster.context());
+        scripts = owners.group(target.documents());
     }
 
     /**
-     * Whether somebody has changed a workload since the procedure stopped. Its remaining steps could then delete the PVC of a
-     * member that is back, or remove a member that was never drained.
+     * Returns the next round.
+     *
+     * @param halted the stacks that this run leaves as they are
+     * @param corrected those whose correction it has tried
      */
-    private boolean isOutdated(Survey survey, Baseline baseline, Schedule schedule, Position position) {
-        Set<String> differing = Schedule.names(change(survey.objects(), Collections.emptyMap()).verdicts().stream()
-                .filter(Planner::changesPods)
-                .map(verdict -> verdict.spot().object().document())
-                .toList());
-        if (schedule.appliedBefore(position).stream()
-                .anyMatch(document -> !document.kind().equals("Job")
-                        && WorkloadStatus.exists(document)
-                        && differing.contains(document.toString()))) {
-            return true;
+    Proposal propose(Survey survey, Set<StackName> halted, Set<StackName> corrected) {
+        Set<StackName> stacks = new TreeSet<>(scripts.keySet());
+        stacks.removeAll(halted);
+        EarlierRuns earlier = EarlierRuns.of(cluster.kube(), survey, stacks, comparer, options);
+        checkEnvironment(survey, earlier);
+        Map<StackName, List<Document>> live = owners.group(survey.objects().documents());
+        Map<StackName, Resolution> resolutions = new TreeMap<>();
+        earlier.operations().forEach((stack, operation) -> {
+            // A rollout must not restart members while one of them is empty, or partitions are on their way.
+            boolean movesData = !survey.records().of(stack).cleanup().isEmpty() && !options.isRepair();
+            resolutions.put(
+                    stack,
+                    new Resolver(comparer, operation, live.getOrDefault(stack, List.of()), options)
+                            .resolve(script(stack), isWhole(stack), !movesData && !corrected.contains(stack)));
+        });
+        Set<StackName> first = new TreeSet<>();
+        resolutions.forEach((stack, resolution) -> {
+            if (resolution.kind() != Kind.ABANDON && resolution.isProcedure()) {
+                first.add(stack);
+            }
+        });
+        Set<StackName> changed = first.isEmpty() && earlier.kept().isEmpty() ? Collections.emptySet() : changed(survey);
+        earlier.checkKept(changed);
+        boolean defers = !first.isEmpty()
+                && stacks.removeIf(
+                        stack -> !first.contains(stack) && (changed.contains(stack) || resolutions.containsKey(stack)));
+        resolutions.keySet().retainAll(stacks);
+        Map<StackName, Goal> goals = new TreeMap<>();
+        for (StackName stack : stacks) {
+            Resolution resolution = resolutions.get(stack);
+            List<Document> objects = resolution == null ? live.getOrDefault(stack, List.of()) : resolution.objects();
+            goals.put(
+                    stack,
+                    resolution != null && resolution.kind() == Kind.CONTINUE
+                            ? resolution.goal()
+                            : new Goal(objects, script(stack), Collections.emptySet(), isWhole(stack), false));
         }
-        Map<String, Integer> replicas = new LinkedHashMap<>();
-        baseline.objects().documents().forEach(object -> replicas.put(object.toString(), replicas(object)));
-        Map<String, Integer> wanted = new LinkedHashMap<>();
-        Workload.statefulSetsIn(target.documents())
-                .forEach(set -> wanted.put(set.document().toString(), set.replicas()));
-        return survey.managedObjects().stream()
-                .filter(object -> object.kind().equals("StatefulSet"))
-                .anyMatch(set -> {
-                    Set<Integer> possible = schedule.replicasAt(position, set);
-                    // Other procedures set no other number than 0 and that of the manifests.
-                    return possible.isEmpty()
-                            ? replicas(set) > 0
-                                    && !Objects.equals(replicas.get(set.toString()), replicas(set))
-                                    && wanted.getOrDefault(set.toString(), replicas(set)) != replicas(set)
-                            : !possible.contains(replicas(set));
-                });
+        return propose(survey, earlier, resolutions, goals, defers);
     }
 
-    private static boolean changesPods(Verdict verdict) {
-        Pair pair = verdict.spot().object();
-        Document before = pair.before();
-        Document after = pair.after();
-        return after != null
-                && (before == null || verdict.effect() == Effect.ROLLS || replicas(before) != replicas(after));
+    private Proposal propose(
+            Survey survey,
+            EarlierRuns earlier,
+            Map<StackName, Resolution> resolutions,
+            Map<StackName, Goal> goals,
+            boolean defers) {
+        Set<StackName> continued = Proposal.with(Kind.CONTINUE, resolutions);
+        List<Document> baseline = combined(survey.objects().documents(), goals, Goal::baseline);
+        List<Document> documents = combined(target.documents(), goals, Goal::manifests);
+        Snapshot manifests = documents.equals(target.documents()) && continued.isEmpty()
+                ? target.manifests()
+                : Snapshots.with(
+                        target.manifests(),
+                        documents,
+                        each -> owners.of(each)
+                                .map(goals::get)
+                                .filter(Goal::isWhole)
+                                .isPresent());
+        // The API server rejects everything in a namespace that does not exist: see checkNewNamespaces.
+        Map<Document, String> answers = new LinkedHashMap<>(cluster.dryRun(
+                manifests,
+                each -> !survey.missingNamespaces().contains(each.namespace())
+                        && !owners.isIn(each, continued)
+                        && !isRestored(each, resolutions)));
+        goals.replaceAll((stack, goal) -> continued.contains(stack) ? goal : goal.withAnswers(answers));
+        goals.values().forEach(goal -> answers.putAll(Comparer.answers(goal)));
+        Change change = comparer.of(goals.values().stream().anyMatch(Goal::hasFormerSteps))
+                .change(Snapshots.ofCluster(baseline), manifests, answers);
+        return new Proposal(
+                survey,
+                earlier,
+                baseline,
+                documents,
+                change,
+                schedules(change, survey, goals.keySet(), resolutions),
+                goals,
+                resolutions,
+                defers);
     }
 
-    private static int replicas(Document object) {
-        return Nodes.integer(object.root(), 1, "spec", "replicas");
+    /** Whether a cleanup creates the object again. A dry run would now accept any change of its immutable fields. */
+    private boolean isRestored(Document manifest, Map<StackName, Resolution> resolutions) {
+        return owners.of(manifest)
+                .map(resolutions::get)
+                .flatMap(each -> Footprint.find(Schedule.applied(each.undo()), manifest))
+                .isPresent();
+    }
+
+    /** Returns the goals' documents and those of no stack, as far as possible in the given order. */
+    private List<Document> combined(
+            List<Document> given, Map<StackName, Goal> goals, Function<Goal, List<Document>> part) {
+        Set<Document> own = new LinkedHashSet<>();
+        goals.values().forEach(goal -> own.addAll(part.apply(goal)));
+        List<Document> all = new ArrayList<>();
+        for (Document each : given) {
+            if (own.remove(each) || owners.of(each).isEmpty() || each.kind().equals("Secret")) {
+                all.add(each);
+            }
+        }
+        all.addAll(own);
+        return all;
+    }
+
+    /** Stacks with a record and no steps get schedules too. A rollback comes first, because its stack may be down. */
+    private List<Schedule> schedules(
+            Change change, Survey survey, Set<StackName> stacks, Map<StackName, Resolution> resolutions) {
+        List<Schedule> schedules = new ArrayList<>();
+        Set<StackName> idle = new TreeSet<>(stacks);
+        idle.removeIf(stack -> !resolutions.containsKey(stack)
+                && !survey.records().of(stack).has(Section.APPLY)
+                && !Cleanup.isOwed(survey.records().of(stack)));
+        int offset = 0;
+        for (Turn turn : Turn.in(change)) {
+            if (!turn.steps().isEmpty()) {
+                Set<StackName> own = new TreeSet<>(owners.of(turn.objects()));
+                own.retainAll(stacks);
+                schedules.add(new Schedule(turn, own, target.digest(), offset));
+                offset += turn.steps().size();
+                idle.removeAll(own);
+            }
+        }
+        Turn nothing = new Turn(List.of(), List.of(), false);
+        for (StackName stack : idle) {
+            Resolution resolution = resolutions.get(stack);
+            schedules.add(
+                    resolution != null && !resolution.undo().isEmpty() ? 0 : schedules.size(),
+                    new Schedule(nothing, Collections.singleton(stack), target.digest(), offset));
+        }
+        return schedules.isEmpty()
+                ? List.of(new Schedule(nothing, Collections.emptySet(), target.digest(), 0))
+                : schedules;
+    }
+
+    private Set<StackName> changed(Survey survey) {
+        Change change = comparer.change(survey.objects(), target.manifests(), Collections.emptyMap());
+        return owners.of(Stream.concat(
+                        Turn.formerOrder(change).objects().stream(),
+                        change.of(Effect.FAILING).stream()
+                                .map(verdict -> verdict.spot().object().document()))
+                .toList());
+    }
+
+    /** Throws if another environment's script would continue an operation, which needs nothing from that script. */
+    private void checkEnvironment(Survey survey, EarlierRuns earlier) {
+        earlier.operations().forEach((stack, operation) -> {
+            if (!EnvironmentChange.mismatches(operation.goal().manifests(), script(stack))
+                    .isEmpty()) {
+                for (EnvironmentChange.Mismatch mismatch :
+                        EnvironmentChange.mismatches(survey.objects().documents(), script(stack))) {
+                    throw RunningStack.refusal(mismatch.what(), mismatch.fix(cluster.context()));
+                }
+            }
+        });
+    }
+
+    private List<Document> script(StackName stack) {
+        return scripts.getOrDefault(stack, List.of());
+    }
+
+    private boolean isWhole(StackName stack) {
+        return script(stack).stream()
+                .anyMatch(each -> WorkloadStatus.exists(each) && Snapshots.isWhole(target.manifests(), each));
     }
 
     /** Throws if the API server rejects a manifest in one of the namespaces that were just created. */
     void checkNewNamespaces(List<String> namespaces) {
         StringBuilder rejected = new StringBuilder();
         Redactor redactor = Document.redactor(target.documents());
-        dryRun(document -> namespaces.contains(document.namespace())).forEach((document, answer) -> {
-            if (!answer.isEmpty()) {
-                rejected.append("\n  " + document + ": " + redactor.message(Redactor.text(answer)));
-            }
-        });
+        cluster.dryRun(target.manifests(), document -> namespaces.contains(document.namespace()))
+                .forEach((document, answer) -> {
+                    if (!answer.isEmpty()) {
+                        rejected.append("\n  " + document + ": " + redactor.message(Redactor.text(answer)));
+                    }
+                });
         if (rejected.length() > 0) {
             throw StoppedException.failed("only the namespace was created, because the API server rejects:" + rejected);
         }
-    }
-
-    private Map<Document, String> dryRun(Predicate<Document> which) {
-        return cluster.dryRun(target.manifests(), which);
-    }
-
-    private Change change(Snapshot live, Map<Document, String> answers) {
-        return Change.between(live, target.manifests(), systems, version, version)
-                .withDryRun(answers)
-                .inContext(cluster.context());
     }
 }

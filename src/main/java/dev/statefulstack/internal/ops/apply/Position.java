@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
+import java.util.Comparator;
+
 /**
  * How far a procedure has come.
  *
@@ -8,12 +10,14 @@ package dev.statefulstack.internal.ops.apply;
  */
 record Position(int step, int action) {
     static final Position START = before(0);
+    static final Comparator<Position> ORDER =
+            Comparator.comparing(Position::step).thenComparing(Position::action);
 
     static Position before(int step) {
         return new Position(step, -1);
     }
 
-    boolean isPast(int otherStep, int otherAction) {
-        return step > otherStep || (step == otherStep && action > otherAction);
+    boolean isPast(Position other) {
+        return ORDER.compare(this, other) > 0;
     }
 }

@@ -5,12 +5,16 @@ import dev.statefulstack.change.Wrapping;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What {@code apply} prints before it asks: what the user must do first, and then the plan. */
@@ -26,12 +30,14 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
                         && (!proposal.isEmpty() || !secrets.in(State.MISSING).isEmpty())
                 ? List.of(Schedule.FINAL_WAIT)
                 : List.of();
-        String notes = dropped() + (isApplicable ? obstacles() : "");
-        String text = proposal.resumed() == null
-                ? hints() + plan.forApply(preparation, lastSteps, notes)
-                : preparation + plan.stepsOfApply(lastSteps)
-                        + "An earlier apply of these manifests stopped. This one continues at step "
-                        + (proposal.start().step() + 1) + ".\n" + notes;
+        String notes = operations() + (isApplicable ? obstacles() : "");
+        Set<StackName> continued = proposal.with(Resolution.Kind.CONTINUE);
+        boolean onlyContinues = isApplicable
+                && !continued.isEmpty()
+                && proposal.schedules().stream().allMatch(each -> continued.containsAll(each.stacks()));
+        String text = onlyContinues
+                ? preparation + plan.stepsOfApply(lastSteps) + notes
+                : hints() + plan.forApply(preparation, lastSteps, notes);
         return first.isEmpty() ? text : first + "\n" + text;
     }
 
@@ -55,28 +61,70 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
                 + KubectlText.inContext(context, entries(certificates.text()));
     }
 
-    private String dropped() {
-        StringBuilder text = new StringBuilder();
-        for (Document entry : proposal.superseded()) {
-            text.append("""
-                    warning: an earlier apply did not finish, and the manifests or the cluster
-                    have changed since. Its remaining steps are dropped:
-                    """);
-            Journal.remaining(entry).forEach(title -> text.append(Wrapping.lines("  ", 4, title)));
+    /** Says what becomes of each unfinished operation. */
+    private String operations() {
+        List<String> lines = new ArrayList<>();
+        for (Schedule schedule : proposal.schedules()) {
+            Set<StackName> continued = proposal.with(Resolution.Kind.CONTINUE);
+            continued.retainAll(schedule.stacks());
+            if (!continued.isEmpty()) {
+                int step = proposal.starts(schedule, options).entrySet().stream()
+                        .filter(start -> continued.contains(start.getKey()))
+                        .mapToInt(start -> start.getValue().step())
+                        .min()
+                        .orElse(0);
+                lines.add("An earlier apply of "
+                        + Counts.first(
+                                5, continued.stream().map(StackName::toString).toList()) + " stopped.");
+                lines.add("This one continues at step "
+                        + (step < schedule.steps().size() ? schedule.number(step) : proposal.steps() + 1) + ".");
+            }
+            for (StackName stack : schedule.stacks()) {
+                OperationRecord record = proposal.survey().records().of(stack);
+                Resolution resolution = proposal.resolutions().get(stack);
+                if (resolution != null && resolution.kind() == Resolution.Kind.CORRECT) {
+                    lines.add("An earlier apply of " + stack + " stopped. It continues after this change.");
+                } else if (resolution != null && resolution.kind() == Resolution.Kind.ABANDON) {
+                    lines.add("This abandons the unfinished apply of " + stack + ", and replaces its remaining steps."
+                            + (record.cleanup().isEmpty() ? "" : " It cleans up " + record.cleanup() + "."));
+                    resolution.undo().stream()
+                            .filter(action -> !(action.operation() instanceof Wait
+                                    || action.operation() instanceof Operation.RunJob))
+                            .forEach(action -> lines.add("     "
+                                    + (action.operation() instanceof Operation.Apply apply
+                                            ? "# create " + apply.documents().get(0) + " again"
+                                            : RunningStack.line(context, action))));
+                } else if (resolution == null && Cleanup.isOwed(record)) {
+                    lines.add("This first ends another operation: " + record.problem() + ".");
+                }
+            }
         }
-        return text.toString();
+        if (proposal.defers()
+                || proposal.resolutions().values().stream()
+                        .anyMatch(each -> each.kind() == Resolution.Kind.CONTINUE && !each.isScript())) {
+            lines.add("Afterwards, apply plans the other changes of these manifests.");
+        }
+        return lines.stream()
+                .map(line -> line.startsWith(" ") ? Printable.line(line) + "\n" : Wrapping.lines("", 2, line))
+                .collect(Collectors.joining());
     }
 
     /** The steps before which the run would stop. */
     private String obstacles() {
+        return proposal.schedules().stream().map(this::obstacles).collect(Collectors.joining());
+    }
+
+    private String obstacles(Schedule schedule) {
         StringBuilder text = new StringBuilder();
-        Schedule schedule = proposal.schedule();
-        for (int step = proposal.start().step(); step < schedule.steps().size(); step++) {
+        for (int step = proposal.start(schedule, options).step();
+                step < schedule.steps().size();
+                step++) {
             String obstacle = schedule.obstacle(step, options);
             // The step that begins a downtime has named the flags of the later ones.
             if (!obstacle.isEmpty()
                     && (text.length() == 0 || schedule.isManual(step) || !schedule.followsDowntime(step))) {
-                text.append(Wrapping.lines("", 2, "apply stops before step " + (step + 1) + ": " + obstacle));
+                text.append(
+                        Wrapping.lines("", 2, "apply stops before step " + schedule.number(step) + ": " + obstacle));
             }
         }
         return text.toString();

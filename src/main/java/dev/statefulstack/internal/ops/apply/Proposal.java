@@ -3,39 +3,116 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Verdict;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.ops.live.StackName;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * What a run is going to do.
+ * What one round of a run is going to do.
  *
- * @param resumed where an earlier run of the same manifests stopped; null for a new procedure
- * @param superseded the journal entries of unfinished procedures that this one replaces
+ * @param baseline the objects that the change starts from
+ * @param manifests those that it leads to
+ * @param schedules one for each turn; never empty
+ * @param goals those two for each stack of the round
+ * @param defers whether changes of other stacks wait for the next round
  */
 record Proposal(
         Survey survey,
+        EarlierRuns earlier,
+        List<Document> baseline,
+        List<Document> manifests,
         Change change,
-        Schedule schedule,
-        Journal journal,
-        @Nullable Position resumed,
-        List<Document> superseded) {
-    Position start() {
-        return resumed == null ? Position.START : resumed;
+        List<Schedule> schedules,
+        Map<StackName, Goal> goals,
+        Map<StackName, Resolution> resolutions,
+        boolean defers) {
+    Owners owners() {
+        return survey.target().owners();
     }
 
-    /** Whether neither an object nor a journal needs a change. Secrets are not compared, so they always count. */
+    static Set<StackName> with(Kind kind, Map<StackName, Resolution> resolutions) {
+        return resolutions.values().stream()
+                .filter(each -> each.kind() == kind)
+                .map(each -> each.operation().stack())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    Set<StackName> with(Kind kind) {
+        return with(kind, resolutions);
+    }
+
+    /** Whether it continues an operation, so that the script may have more to apply afterwards. */
+    boolean continues() {
+        return resolutions.values().stream().anyMatch(each -> each.kind() != Kind.ABANDON);
+    }
+
+    /** Returns the number of steps, without the wait for ready pods. */
+    int steps() {
+        return schedules.stream().mapToInt(schedule -> schedule.steps().size()).sum();
+    }
+
+    /** Returns the manifests that are new or differ. */
+    List<Document> applied() {
+        return schedules.stream()
+                .flatMap(schedule -> schedule.applied().stream())
+                .toList();
+    }
+
+    /** Returns where each stack of a schedule starts. A corrected one gives its StatefulSet the pod template again. */
+    Map<StackName, Position> starts(Schedule schedule, Options options) {
+        Map<StackName, Position> starts = new TreeMap<>();
+        Track.all(schedule, owners()).forEach((stack, track) -> {
+            Resolution resolution = resolutions.get(stack);
+            if (resolution == null || resolution.kind() != Kind.CONTINUE) {
+                starts.put(stack, Position.START);
+                return;
+            }
+            Position start =
+                    schedule.resume(track.position(resolution.operation().progress()), options);
+            List<Workload> sets = resolution.rewritesTemplate()
+                    ? Workload.statefulSetsIn(resolution.goal().manifests())
+                    : List.of();
+            starts.put(
+                    stack,
+                    track.own().stream()
+                            .filter(each -> each.step() == start.step() && start.isPast(each))
+                            .filter(each -> sets.stream()
+                                    .anyMatch(set -> Footprint.writes(schedule.action(each), set.document())))
+                            .findFirst()
+                            .orElse(start));
+        });
+        return starts;
+    }
+
+    Position start(Schedule schedule, Options options) {
+        return starts(schedule, options).values().stream().min(Position.ORDER).orElse(Position.START);
+    }
+
+    /** Whether an object or a record needs a change. */
+    boolean hasWork() {
+        return steps() > 0
+                || !earlier.converted().isEmpty()
+                || schedules.stream().anyMatch(each -> !each.stacks().isEmpty());
+    }
+
+    /** Whether there is nothing to do. Secrets are not compared, so they always count. */
     boolean isEmpty() {
-        return resumed == null
-                && superseded.isEmpty()
-                && schedule.steps().isEmpty()
-                && schedule.unplanned().stream()
-                        .noneMatch(document -> document.kind().equals("Secret"));
+        return !hasWork()
+                && manifests.stream().noneMatch(document -> document.kind().equals("Secret"));
     }
 
-    /** Throws if the procedure must not start. */
+    /** Throws if the round must not start. */
     void check(Options options) {
         if (!change.isApplicable()) {
             throw StoppedException.failed("nothing was changed, because this change must not be applied; see above");
@@ -44,7 +121,7 @@ record Proposal(
             throw StoppedException.failed(
                     "nothing was changed, because a part of the manifests cannot be compared; see above");
         }
-        for (Document document : survey.target().documents()) {
+        for (Document document : manifests) {
             if (document.placeholders().needDecryption()) {
                 throw StoppedException.failed(
                         "nothing was changed, because " + document + " has encrypted values or Vault"
@@ -52,42 +129,52 @@ record Proposal(
                                 + " to the tool that does");
             }
         }
-
         checkDone(options);
-        checkDroppedMoves(options);
-        List<String> risks = change.of(List.of(Effect.AT_RISK)).stream()
-                .filter(verdict -> !verdict.remedy().removesRisk())
-                .map(Verdict::id)
-                .filter(id -> !options.acceptedRisks().contains(id))
-                .distinct()
-                .toList();
-        if (resumed == null && !risks.isEmpty()) {
+        checkRotations(options);
+        Set<StackName> continued = with(Kind.CONTINUE);
+        List<String> risks = risks(
+                change.of(List.of(Effect.AT_RISK)).stream()
+                        .filter(verdict ->
+                                !owners().isIn(verdict.spot().object().document(), continued))
+                        .toList(),
+                options);
+        if (!risks.isEmpty()) {
             throw StoppedException.failed("nothing was changed, because no step removes the risk "
                     + String.join(", ", risks) + "\n  fix: change the manifests as the plan says, or add --accept-risk "
                     + String.join(",", risks));
         }
     }
 
-    private void checkDroppedMoves(Options options) {
-        List<String> dropped = superseded.stream()
-                .flatMap(entry -> Journal.moves(entry).stream())
-                .filter(move -> !schedule.movesFrom(0).contains(move))
+    /** Returns the ids of the risks that neither a step removes nor the user accepts. */
+    static List<String> risks(List<Verdict> atRisk, Options options) {
+        return atRisk.stream()
+                .filter(verdict -> !verdict.remedy().removesRisk())
+                .map(Verdict::id)
+                .filter(id -> !options.acceptedRisks().contains(id))
+                .distinct()
                 .toList();
-        if (!dropped.isEmpty() && !options.acceptedRisks().contains("unfinished-move")) {
-            throw StoppedException.failed(
-                    "nothing was changed, because an unfinished apply has yet to move "
-                            + Printable.line(String.join(" and ", dropped))
-                            + "\n  fix: finish it with its own manifests. Or add --accept-risk unfinished-move, and later run statefulstack replace or rebalance for the rest");
+    }
+
+    /** Within a stage, a restarted member may have a value that the others reject. During a pause, both values work. */
+    private void checkRotations(Options options) {
+        for (Schedule schedule :
+                options.isRepair() || UnfinishedApply.mayDrop(options) ? List.<Schedule>of() : schedules) {
+            for (StackName stack : schedule.stacks()) {
+                OperationRecord record = survey.records().of(stack);
+                boolean isPaused = record.get(Section.ROTATE, Rotate.PAUSED).equals("true");
+                if (record.operation().equals(Optional.of(Section.ROTATE))
+                        && !schedule.steps().isEmpty()
+                        && (schedule.isProcedure() || !isPaused)) {
+                    throw RunningStack.unfinished(record);
+                }
+            }
         }
     }
 
+    /** An id may belong to a stack that has finished, or to a later round, so only its part for the manifests is checked. */
     private void checkDone(Options options) {
         for (String id : options.done()) {
-            boolean isKnown = false;
-            for (int step = 0; step < schedule.steps().size(); step++) {
-                isKnown |= schedule.id(step).equals(id);
-            }
-            if (!isKnown) {
+            if (!Schedule.isIdFor(survey.target().digest(), id)) {
                 throw StoppedException.failed("--done " + id + " is not a step of this plan, so nothing was changed"
                         + "\n  fix: remove it; apply prints the id of a step when it stops there");
             }

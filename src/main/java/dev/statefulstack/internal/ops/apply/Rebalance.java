@@ -10,11 +10,12 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 
-/** {@code rebalance}: asks, takes the lock of {@code apply}, and runs the system's procedure. */
+/** {@code rebalance}: asks, takes the stack's lock, and runs the system's procedure. */
 @Internal
 public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integer> factors) {
     /**
@@ -25,6 +26,8 @@ public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integ
     public void run(Cluster cluster, Options options, Apply.User user, PrintStream out) {
         Action action = action();
         out.println(cluster.contextLine());
+        RunningStack running = new RunningStack(cluster.kube(), stack);
+        RunningStack.checkRecord(running.record(), OperationRecord.Section.REBALANCE, options);
         out.println(Printable.line("Rebalance of " + stack + ": "
                 + (factors.isEmpty() ? "spread the partitions evenly" : "set the replication factors " + factors)
                 + (leaving.isEmpty() ? "." : ", without " + String.join(", ", leaving) + ".")));
@@ -33,7 +36,8 @@ public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integ
             throw StoppedException.paused("nothing was changed. To rebalance, answer yes or add --yes");
         }
         Session session = new Session(cluster, List.of(), options, user, out);
-        session.locked(List.of(stack.namespace()), () -> {
+        session.locked(List.of(running.name()), () -> {
+            RunningStack.checkRecord(running.record(), OperationRecord.Section.REBALANCE, options);
             Preflight.check(session, List.of(action), stack);
             StoppedException.within(
                     "stopped: ",

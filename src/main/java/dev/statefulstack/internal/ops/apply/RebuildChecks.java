@@ -42,7 +42,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
     }
 
     Console console() {
-        return new SessionConsole(session, Replacement.notes(stack));
+        return new SessionConsole(session, Replacement.notes(session, stack));
     }
 
     LiveStack.Member member(LiveStack now) {
@@ -199,10 +199,10 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
         return "";
     }
 
-    /** Waits until the new member has caught up. A system that has lost data may stay degraded as a whole. */
-    void awaitCaughtUp(boolean hasLostData, Collection<String> retained) {
+    /** Waits until the new member has caught up. A system that has lost data, or the ignored member, may stay degraded as a whole. */
+    void awaitCaughtUp(boolean hasLostData, String ignored, Collection<String> retained) {
         try {
-            awaitCaughtUp(hasLostData);
+            awaitCaughtUp(hasLostData, ignored);
         } catch (StoppedException stuck) {
             String advice = hasLostData
                     ? ""
@@ -213,7 +213,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
         }
     }
 
-    private void awaitCaughtUp(boolean hasLostData) {
+    private void awaitCaughtUp(boolean hasLostData, String ignored) {
         session.waiter.measuring(
                 CopiedBytes.of(session.kube, member(stack.found()).set(), pod), () -> {
                     console().await(() -> {
@@ -226,7 +226,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                 });
         // The status omits the problem: a lag differs in each answer, and would count as progress.
         console()
-                .await(() -> problem("", hasLostData ? Guard.Scope.MEMBERS : Guard.Scope.ALL)
+                .await(() -> problem(ignored, hasLostData || !ignored.isEmpty() ? Guard.Scope.MEMBERS : Guard.Scope.ALL)
                                 .isEmpty()
                         ? ""
                         : "the health checks do not pass yet");

@@ -12,10 +12,11 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord;
 import java.io.PrintStream;
 import java.util.List;
 
-/** {@code replace}: says what it will delete, asks, takes the lock of {@code apply}, and runs one {@link Replacement}. */
+/** {@code replace}: says what it will delete, asks, takes the stack's lock, and runs one {@link Replacement}. */
 @Internal
 public final class Replace {
     private Replace() {}
@@ -23,12 +24,14 @@ public final class Replace {
     /**
      * Returns when the member has caught up on its new volumes.
      *
+     * @param onlyFinishes whether it ends an interrupted replacement, and begins no new one
      * @throws StoppedException otherwise
      */
     public static void run(
             Cluster cluster,
             LiveStack found,
             String pod,
+            boolean onlyFinishes,
             List<Diagnostics> diagnostics,
             Options options,
             Apply.User user,
@@ -37,11 +40,20 @@ public final class Replace {
         check(found, member.set(), options);
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);
-        if (Replacement.unfinished(stack).equals(pod)) {
-            out.println("An earlier replacement stopped. This one continues it.");
-        } else if (member.isReady() && !options.isRepair()) {
-            // A broken member may be what blocks a rollout.
-            stack.check(found, options);
+        boolean continues = stack.record().replacedPod().equals(pod);
+        // A broken member may be what blocks a rollout, or another operation.
+        boolean needsQuiet = !continues && member.isReady() && !options.isRepair();
+        if (continues) {
+            out.println("An earlier replacement stopped. This one continues it."
+                    + (onlyFinishes
+                            ? ""
+                            : " If " + pod
+                                    + " has caught up meanwhile, it is replaced again; --finish prevents that."));
+        } else if (onlyFinishes) {
+            out.println(Printable.line("No replacement of " + pod + " is unfinished, so nothing changes."));
+            return;
+        } else if (needsQuiet) {
+            stack.check(found, OperationRecord.Section.REPLACE, options);
         }
         out.println(Printable.line("Replacement in " + found + ": if the other members have its data, delete " + pod
                 + " and " + String.join(", ", member.set().claimsOf(pod)) + "."));
@@ -56,13 +68,16 @@ public final class Replace {
             throw StoppedException.paused("nothing was changed. To replace the member, answer yes or add --yes");
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
-        session.locked(List.of(found.namespace()), () -> {
+        session.locked(List.of(stack.name()), () -> {
+            if (needsQuiet) {
+                RunningStack.checkRecord(stack.record(), OperationRecord.Section.REPLACE, options);
+            }
             Preflight.check(
                     session, List.of(Actions.of(member.set(), new Operation.ReplaceMember(member.set(), pod))), found);
             StoppedException.within(
                     "stopped: ",
-                    "\nRun the same command to continue.",
-                    () -> new Replacement(session, stack, pod).run());
+                    "\nRun the same command to continue. If its new volume is broken too, add --repair.",
+                    () -> new Replacement(session, stack, pod).run(onlyFinishes));
             session.log.heading("replaced " + pod);
         });
     }

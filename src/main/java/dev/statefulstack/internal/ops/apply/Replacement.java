@@ -11,19 +11,20 @@ import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Rebuilds one member on new volumes. The notes name the old PVCs by their UIDs, and the cluster shows the rest: while an old PVC
  * exists, all checks run again before anything is deleted.
  */
 final class Replacement {
-    /** The pod on one line, then a line for each old PVC with its UID and its PersistentVolume. */
-    private static final String MEMBER = "member";
+    private static final String MEMBER = OperationRecord.MEMBER;
 
     private static final String LOSS = "loss";
 
@@ -50,54 +51,93 @@ final class Replacement {
         volumes = new MemberVolumes(session, set, pod);
     }
 
-    static Notes notes(RunningStack stack) {
-        return Notes.of(
-                stack.kube(),
-                "replace",
-                stack.found().namespace(),
-                stack.found().name());
+    static Notes notes(Session session, RunningStack stack) {
+        return new Notes(session.records, stack.name(), OperationRecord.Section.REPLACE);
     }
 
     /** Returns the member whose replacement was interrupted; empty for none. */
-    static String unfinished(RunningStack stack) {
-        return notes(stack)
-                .get(MEMBER)
-                .lines()
-                .findFirst()
-                .filter(name -> stack.found().member(name).isPresent())
-                .orElse("");
+    static String unfinished(Session session, RunningStack stack) {
+        return session.records.of(stack.name()).replacedPod();
     }
 
-    void run() {
-        load();
-        List<Document> claims = volumes.claims();
-        // New PVCs differ from the templates if the user has reverted to a class that works.
-        if (old.isEmpty() || claims.stream().anyMatch(claim -> isOld(claim) || volumes.differs(claim))) {
-            discard(claims.stream()
-                    .filter(claim -> old.isEmpty() || isOld(claim) || volumes.differs(claim))
-                    .toList());
+    /**
+     * Ends an interrupted replacement before something else. It is abandoned if it has deleted no PVC yet, and otherwise finishes.
+     *
+     * @param ignored another member that may be unavailable; empty for none
+     */
+    static void settle(Session session, RunningStack stack, String ignored) {
+        String pod = unfinished(session, stack);
+        if (stack.now().member(pod).isEmpty()) {
+            session.log.line(
+                    "warning: " + pod + " is no longer a member, so its retained PVs stay until you remove them");
+            notes(session, stack).delete();
+            return;
+        }
+        Replacement earlier = new Replacement(session, stack, pod);
+        earlier.load();
+        List<Document> claims = earlier.volumes.claims();
+        if (claims.size() == earlier.old.size()
+                && claims.stream().allMatch(claim -> earlier.isOld(claim) && !Members.isTerminating(claim))) {
+            session.log.line("abandoning the replacement of " + pod + ", which still has its volumes");
+            claims.stream().filter(MemberVolumes::isHeld).forEach(earlier.volumes::endHold);
+            earlier.close(false);
+        } else {
+            session.log.line("finishing the replacement of " + pod);
+            earlier.rebuild(earlier::isOld, ignored);
+        }
+    }
+
+    /**
+     * Replaces the member, after the interrupted replacement of any member.
+     *
+     * @param onlyOnce whether an interrupted replacement of this member is enough, even if that has finished by itself
+     */
+    void run(boolean onlyOnce) {
+        String other = unfinished(session, stack);
+        if (other.equals(pod)) {
+            load();
+            LiveStack.Member member = checks.member(stack.now());
+            boolean hasFailedAgain = !onlyOnce
+                    && !member.isReady()
+                    && volumes.claims().stream().noneMatch(this::isOld)
+                    && (session.options.isRepair() || (!member.isRunning() && member.restarts() > 0));
+            // New PVCs differ from the templates if the user has reverted to a class that works.
+            boolean hadFinished = session.findsDone(
+                    () -> rebuild(claim -> hasFailedAgain || isOld(claim) || volumes.differs(claim), ""));
+            if (onlyOnce || !hadFinished) {
+                return;
+            }
+            console.say("the earlier replacement had finished, so this is a new one");
+            old.clear();
+        } else if (!other.isEmpty()) {
+            settle(session, stack, pod);
+        }
+        rebuild(claim -> true, "");
+    }
+
+    private void rebuild(Predicate<Document> isDiscarded, String ignored) {
+        List<Document> claims = volumes.claims().stream().filter(isDiscarded).toList();
+        if (old.isEmpty() || !claims.isEmpty()) {
+            session.hadWork();
+            discard(claims);
         }
         boolean hasLostData = !console.recall(LOSS).isEmpty();
         console.say("waiting until " + pod + " has caught up");
-        checks.awaitCaughtUp(hasLostData, old.values());
-        old.values().forEach(volume -> volumes.release(volume, hasLostData));
-        session.lock.check();
-        notes(stack).delete();
+        checks.awaitCaughtUp(hasLostData, ignored, old.values());
+        close(hasLostData);
+    }
+
+    private void close(boolean keepsVolumes) {
+        old.values().forEach(volume -> volumes.release(volume, keepsVolumes));
+        notes(session, stack).delete();
     }
 
     private void load() {
-        String other = unfinished(stack);
-        if (other.equals(pod)) {
-            console.recall(MEMBER)
-                    .lines()
-                    .map(line -> line.split(" ", -1))
-                    .filter(words -> words.length == 2)
-                    .forEach(words -> old.put(words[0], words[1]));
-        } else if (!other.isEmpty()) {
-            throw console.failure(
-                    "the replacement of " + other + " has not finished",
-                    "run " + KubectlText.statefulstack(set.namespace(), "replace", other) + " --delete-data");
-        }
+        console.recall(MEMBER)
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .filter(words -> words.length == 2)
+                .forEach(words -> old.put(words[0], words[1]));
     }
 
     private boolean isOld(Document claim) {

@@ -12,6 +12,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
+import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -69,9 +70,8 @@ public final class RollingRestart {
         }
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);
-        stack.check(found, options);
-        Notes journal = Notes.of(cluster.kube(), "restart", found.namespace(), found.name());
-        List<Member> left = among(found, journal.get(PODS).lines().collect(Collectors.toSet()));
+        stack.check(found, OperationRecord.Section.RESTART, options);
+        List<Member> left = left(found, stack.record());
         List<Member> pods = left.isEmpty() ? among(found, uids(found.members())) : left;
         if (pods.isEmpty()) {
             throw RunningStack.refusal(found + " has no pod", "run statefulstack doctor -n " + found.namespace());
@@ -83,9 +83,14 @@ public final class RollingRestart {
         Session session = new Session(cluster, diagnostics, options, user, out);
         RollingRestart restart = new RollingRestart(stack, session, uids(pods), !left.isEmpty());
         session.locked(
-                List.of(found.namespace()),
-                () -> StoppedException.within(
-                        "stopped: ", "\nRun the same command to continue.", () -> restart.execute(journal)));
+                List.of(stack.name()),
+                () -> StoppedException.within("stopped: ", "\nRun the same command to continue.", restart::execute));
+    }
+
+    /** Returns the members that an unfinished restart has yet to reach. */
+    static List<Member> left(LiveStack stack, OperationRecord record) {
+        return among(
+                stack, record.get(OperationRecord.Section.RESTART, PODS).lines().collect(Collectors.toSet()));
     }
 
     private static Set<String> uids(List<Member> members) {
@@ -125,8 +130,9 @@ public final class RollingRestart {
         out.flush();
     }
 
-    private void execute(Notes journal) {
-        stack.check(stack.now(), session.options);
+    private void execute() {
+        Notes notes = new Notes(session.records, stack.name(), OperationRecord.Section.RESTART);
+        stack.check(stack.now(), OperationRecord.Section.RESTART, session.options);
         Preflight.check(
                 session,
                 among(stack.found(), old).stream()
@@ -138,15 +144,13 @@ public final class RollingRestart {
             Member next = next(left);
             // A run that the gate has stopped at once leaves nothing to continue.
             if (!isSaved) {
-                session.lock.check();
-                journal.put(PODS, String.join("\n", new TreeSet<>(old)));
+                notes.put(PODS, String.join("\n", new TreeSet<>(old)));
                 isSaved = true;
             }
             replace(next, left);
         }
         session.gate.awaitRecovery(stack.guard());
-        session.lock.check();
-        journal.delete();
+        notes.delete();
         session.log.heading("restarted");
     }
 

@@ -14,6 +14,10 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.ops.live.OperationRecords;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.ops.secrets.RotationValues;
 import dev.statefulstack.internal.ops.secrets.RotationValues.Progress;
@@ -21,15 +25,20 @@ import dev.statefulstack.internal.ops.secrets.Stage;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Replaces one credential in a cluster: shows the steps, asks, takes the lock of {@code apply}, and runs them. */
+/** Replaces one credential in a cluster: shows the steps, asks, takes its stacks' locks, and runs them. */
 @Internal
 public final class Rotate {
+    /** The key of the operation record that is {@code true} while the rotation waits for a person. */
+    static final String PAUSED = "paused";
+
     private final Target target;
     private final RotationPlan plan;
     private final List<Workload> manifests;
@@ -107,7 +116,9 @@ public final class Rotate {
         if (earlier != null) {
             out.println("An earlier run stopped. This one continues at step " + (earlier.stage() + 1) + ".");
         }
-        List<Document> stopped = check(kube, deliveries, running, earlier != null);
+        Set<StackName> stacks = deliveries.servers().stream().map(StackName::of).collect(Collectors.toSet());
+        checkRecords(kube, deliveries, options, earlier != null);
+        List<Document> stopped = check(deliveries, running, earlier != null);
         Suspension suspension = new Suspension(cluster, target, "secrets --rotate");
         if (!stopped.isEmpty() && !options.ignoresGitOps()) {
             suspension.continueEarlier();
@@ -119,7 +130,9 @@ public final class Rotate {
             throw StoppedException.paused("nothing was changed. To rotate, answer yes or add --yes");
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
-        session.locked(plan.namespaces(), () -> {
+        // A Secret that no server reads has a lock of its own.
+        session.locked(stacks.isEmpty() ? List.of(new StackName(plan.namespace(), plan.secret())) : stacks, () -> {
+            checkRecords(kube, deliveries, options, earlier != null);
             Preflight.check(
                     session,
                     deliveries.actionsFrom(earlier == null ? 0 : earlier.stage()),
@@ -127,17 +140,46 @@ public final class Rotate {
                     target.documents());
             suspension.around(session, true, () -> execute(session, values, deliveries, pauses));
             // Last, so that a run that only has to resume Argo CD or Flux begins no second rotation.
-            session.lock.check();
+            record(session, deliveries, Collections.emptyMap());
             values.finish();
             session.log.heading("rotated");
         });
     }
 
-    /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
-    private List<Document> check(Kube kube, Deliveries deliveries, List<Workload> running, boolean isResumed) {
-        if (!isResumed && !Journal.entries(kube, target, plan.namespaces()).isEmpty()) {
-            throw refusal("an apply of these workloads has not finished", "run statefulstack apply until it has");
+    /** Throws if a server's stack has another unfinished operation. A rotation that has begun may have stopped it, so that continues. */
+    private void checkRecords(Kube kube, Deliveries deliveries, Options options, boolean isResumed) {
+        if (isResumed) {
+            return;
         }
+        OperationRecords records = OperationRecords.read(kube, plan.namespaces());
+        for (Workload server : deliveries.servers()) {
+            OperationRecord record = records.of(StackName.of(server), List.of(server));
+            boolean isOwn =
+                    record.get(Section.ROTATE, OperationRecord.ARGUMENTS).equals(plan.toString());
+            RunningStack.checkRecord(record, isOwn ? Section.ROTATE : Section.RESTART, options);
+        }
+    }
+
+    /** Tells the other commands of the rotation. Its own position is in the Secret, where one write changes it with the values. */
+    private void record(Session session, Deliveries deliveries, Stage stage, boolean isPaused) {
+        Map<String, String> keys = new TreeMap<>();
+        keys.put(OperationRecord.TARGET, plan.toString());
+        keys.put(OperationRecord.ARGUMENTS, plan.toString());
+        keys.put(OperationRecord.PHASE, (isPaused ? "paused after" : "at") + " the step \"" + stage.title() + "\"");
+        keys.put(PAUSED, String.valueOf(isPaused));
+        record(session, deliveries, keys);
+    }
+
+    private void record(Session session, Deliveries deliveries, Map<String, String> keys) {
+        session.records.save(deliveries.servers().stream()
+                .map(StackName::of)
+                .distinct()
+                .map(stack -> session.records.of(stack).with(Section.ROTATE, keys))
+                .toList());
+    }
+
+    /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
+    private List<Document> check(Deliveries deliveries, List<Workload> running, boolean isResumed) {
         Map<String, Workload> live = new HashMap<>();
         running.forEach(each -> live.put(each.document().toString(), each));
         for (Workload server : deliveries.servers()) {
@@ -223,6 +265,7 @@ public final class Rotate {
                             begun != null));
             if (pauses && stage.kind() != Stage.Kind.REVOKE && bothWork(stage)) {
                 values.pause();
+                record(session, deliveries, stage, true);
                 throw StoppedException.paused("paused after step " + (index + 1)
                         + ". Give the clients outside these namespaces the values" + " that "
                         + String.join(" and ", stage.keys()) + " have now, and run the same command");
@@ -244,7 +287,7 @@ public final class Rotate {
                     .distinct()
                     .forEach(system -> session.gate.pass(Guard.of(system)));
         }
-        session.lock.check();
+        record(session, deliveries, plan.stages().get(index), false);
         Progress progress = values.begin(index, Instant.now());
         session.log.line("updated the Secret " + plan.secret());
         return progress;

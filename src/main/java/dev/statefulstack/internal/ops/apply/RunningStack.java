@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.health.Administration;
@@ -14,7 +13,10 @@ import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.Roles;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.Collections;
 import java.util.List;
@@ -71,8 +73,44 @@ record RunningStack(Kube kube, LiveStack found) {
         return Guard.of(found.sets().stream().map(Workload::document).toList());
     }
 
+    StackName name() {
+        return StackName.of(found);
+    }
+
+    /** Reads the stack's operation record. */
+    OperationRecord record() {
+        return OperationRecords.read(kube, List.of(found.namespace())).of(name(), found.sets());
+    }
+
+    /** Throws if another operation than the command's own is unfinished. The pods that a restart has left hinder nobody. */
+    static void checkRecord(OperationRecord record, OperationRecord.Section own, Options options) {
+        if (!options.isRepair()
+                && record.operation()
+                        .filter(each -> each != own && each != OperationRecord.Section.RESTART)
+                        .isPresent()) {
+            throw unfinished(record);
+        }
+    }
+
+    static StoppedException unfinished(OperationRecord record) {
+        return refusal(
+                record.problem(), record.fix() + "\n  If this command is the repair that it needs, add --repair.");
+    }
+
+    /** Returns the pods that are not ready, and lack the present template of their StatefulSet. */
+    static List<String> stuckPods(Session session, Workload manifest) {
+        session.waiter.untilAll(session.options.timeout(), List.of(manifest.document()), WorkloadStatus::isObserved);
+        return LiveStacks.read(session.kube, manifest.namespace(), Collections.emptyMap()).stream()
+                .flatMap(stack -> stack.members().stream())
+                .filter(member ->
+                        member.set().name().equals(manifest.name()) && !member.isReady() && awaitsRollout(member))
+                .map(LiveStack.Member::name)
+                .toList();
+    }
+
     /** Throws unless the stack runs, and nothing else is changing it. */
-    void check(LiveStack stack, Options options) {
+    void check(LiveStack stack, OperationRecord.Section own, Options options) {
+        checkRecord(record(), own, options);
         if (stack.isStopped()) {
             throw refusal(stack + " is stopped", "remove .stopped(), and run statefulstack apply");
         }
@@ -82,13 +120,6 @@ record RunningStack(Kube kube, LiveStack found) {
                         "the rollout of " + member.set().document() + " has not reached " + member.name(),
                         "wait until it has finished, or revert it with statefulstack apply");
             }
-        }
-        Target target = new Target(Snapshot.of(stack.name(), guard().sets()));
-        if (!options.isRepair()
-                && !Journal.entries(kube, target, target.namespaces()).isEmpty()) {
-            throw refusal(
-                    "an apply of " + stack + " has not finished",
-                    "run statefulstack apply until it has. If this is the repair that it needs, add --repair");
         }
     }
 

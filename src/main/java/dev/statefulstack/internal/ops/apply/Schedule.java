@@ -1,36 +1,76 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.Step;
+import dev.statefulstack.change.Turn;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.StackName;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** The steps of a plan, and what each needs from the user. The wait for ready pods follows them. */
+/** The steps of one turn, and what each needs from the user. The wait for ready pods follows them. */
 final class Schedule {
     static final String FINAL_WAIT = "Wait until the workloads are ready.";
 
     private final List<Step> steps;
-    private final Target target;
+    private final Set<StackName> stacks;
+    private final boolean isProcedure;
+    private final String digest;
+    private final int offset;
 
-    Schedule(List<Step> steps, Target target) {
-        this.steps = steps;
-        this.target = target;
+    /**
+     * Takes a turn with the stacks that it changes.
+     *
+     * @param digest that of the script
+     * @param offset the number of steps in earlier turns
+     */
+    Schedule(Turn turn, Set<StackName> stacks, String digest, int offset) {
+        steps = turn.steps();
+        isProcedure = turn.isProcedure();
+        this.stacks = stacks;
+        this.digest = digest;
+        this.offset = offset;
+    }
+
+    Set<StackName> stacks() {
+        return stacks;
+    }
+
+    boolean isProcedure() {
+        return isProcedure;
+    }
+
+    /** Returns a step's number in the printed plan. */
+    int number(int step) {
+        return offset + step + 1;
+    }
+
+    String key(int step) {
+        return steps.get(step).key();
+    }
+
+    /** Returns the position of each action. */
+    List<Position> positions() {
+        return IntStream.range(0, steps.size())
+                .boxed()
+                .flatMap(step -> IntStream.range(0, steps.get(step).actions().size())
+                        .mapToObj(action -> new Position(step, action)))
+                .toList();
+    }
+
+    Action action(Position position) {
+        return steps.get(position.step()).actions().get(position.action());
+    }
+
+    Position after(Position position) {
+        return position.action() + 1 < steps.get(position.step()).actions().size()
+                ? new Position(position.step(), position.action() + 1)
+                : Position.before(position.step() + 1);
     }
 
     List<Step> steps() {
@@ -39,7 +79,17 @@ final class Schedule {
 
     /** For {@code --done}. Unlike a number, an id that is left in a CI job cannot skip a step of the next change. */
     String id(int step) {
-        return Target.digest(target.digest() + steps.get(step).title(), 3);
+        return Target.digest(digest, 2)
+                + Target.digest(
+                        (isProcedure ? stacks.toString() : "")
+                                + key(step)
+                                + steps.get(step).title(),
+                        2);
+    }
+
+    /** Whether an id is for the script with this digest. */
+    static boolean isIdFor(String digest, String id) {
+        return id.startsWith(Target.digest(digest, 2));
     }
 
     boolean isDone(int step, Options options) {
@@ -63,46 +113,6 @@ final class Schedule {
     /** Whether the step belongs to a procedure with a downtime, in which each step depends on those before it. */
     boolean followsDowntime(int step) {
         return IntStream.range(0, step).anyMatch(this::beginsDowntime);
-    }
-
-    /**
-     * Returns the numbers of replicas that a StatefulSet can have at a position, if the steps take it through a downtime. Empty before
-     * they have first scaled it, and for other StatefulSets.
-     */
-    Set<Integer> replicasAt(Position position, Document set) {
-        Set<Integer> possible = new HashSet<>();
-        boolean hasDowntime = false;
-        for (int step = 0; step < steps.size(); step++) {
-            List<Action> actions = steps.get(step).actions();
-            for (int i = 0; i < actions.size(); i++) {
-                Integer replicas = replicasAfter(actions.get(i), set);
-                hasDowntime |= replicas != null && actions.get(i).beginsDowntime();
-                if (replicas != null && position.isPast(step, i)) {
-                    possible = new HashSet<>(List.of(replicas));
-                } else if (replicas != null && step == position.step()) {
-                    if (possible.isEmpty()) {
-                        possible.add(new Workload(Objects.requireNonNullElse(
-                                        actions.get(i).target(), set))
-                                .replicas());
-                    }
-                    possible.add(replicas);
-                }
-            }
-        }
-        return hasDowntime ? possible : Collections.emptySet();
-    }
-
-    /** Returns null if the action does not scale the StatefulSet. */
-    private static @Nullable Integer replicasAfter(Action action, Document set) {
-        Document target = action.target();
-        if (action.operation() instanceof Write.Scale scale && target != null && AppliedManifest.isSame(set, target)) {
-            return scale.replicas();
-        }
-        return applied(List.of(action)).stream()
-                .filter(manifest -> AppliedManifest.isSame(set, manifest))
-                .map(manifest -> new Workload(manifest).replicas())
-                .findFirst()
-                .orElse(null);
     }
 
     /** Why {@code apply} stops before the step, and how to continue; empty if it does not. */
@@ -171,16 +181,8 @@ final class Schedule {
     }
 
     List<Document> appliedBefore(Position position) {
-        List<Document> documents = new ArrayList<>();
-        for (int step = 0; step < steps.size(); step++) {
-            List<Action> actions = steps.get(step).actions();
-            for (int i = 0; i < actions.size(); i++) {
-                if (position.isPast(step, i) && actions.get(i).operation() instanceof Operation.Apply apply) {
-                    documents.addAll(apply.documents());
-                }
-            }
-        }
-        return documents;
+        return applied(
+                positions().stream().filter(position::isPast).map(this::action).toList());
     }
 
     static List<Document> applied(Step step) {
@@ -197,17 +199,6 @@ final class Schedule {
         return documents;
     }
 
-    /**
-     * The manifests that no step names: unchanged objects, and Secrets, which {@code plan} does not compare. Unchanged workloads
-     * are left out, because applying one could undo an earlier step, such as a patch that keeps its volumes.
-     */
-    List<Document> unplanned() {
-        Set<String> planned = names(applied());
-        return target.documents().stream()
-                .filter(document -> !WorkloadStatus.exists(document) && !planned.contains(document.toString()))
-                .toList();
-    }
-
     static Set<String> names(List<Document> documents) {
         return documents.stream().map(Document::toString).collect(Collectors.toSet());
     }
@@ -219,37 +210,5 @@ final class Schedule {
             step++;
         }
         return step;
-    }
-
-    /** Returns what data the steps from this one on move. */
-    Set<String> movesFrom(int first) {
-        Set<String> moves = new TreeSet<>();
-        for (Step step : steps.subList(first, steps.size())) {
-            for (Action action : step.actions()) {
-                if (action.operation() instanceof Operation.MoveVolumes
-                        || action.operation() instanceof Operation.Routine) {
-                    moves.add(
-                            (action.operation() instanceof Operation.Routine ? "the partitions of " : "the volumes of ")
-                                    + action.target());
-                }
-            }
-        }
-        return moves;
-    }
-
-    List<String> titlesFrom(int first) {
-        List<String> titles = new ArrayList<>();
-        for (int step = first; step < steps.size(); step++) {
-            titles.add((step + 1) + ". " + PlanText.titleInApply(steps.get(step)));
-        }
-        titles.add((steps.size() + 1) + ". " + FINAL_WAIT);
-        return titles;
-    }
-
-    /** Equal for two schedules in which a {@link Position} means the same. */
-    String outline() {
-        StringJoiner outline = new StringJoiner("\n").add(target.digest());
-        steps.forEach(step -> outline.add(step.actions().size() + " " + step.title()));
-        return outline.toString();
     }
 }

@@ -7,8 +7,10 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -23,11 +25,13 @@ final class Session {
     final Options options;
     final ProgressLog log;
     final Lock lock;
+    final RecordStore records;
     final Waiter waiter;
     final HealthGate gate;
     final ServerHealth servers;
 
     private final Apply.User user;
+    private boolean hasHadWork;
     private volatile boolean isInterrupted;
     private volatile Runnable reminder = () -> {};
 
@@ -37,15 +41,16 @@ final class Session {
         this.options = options;
         this.user = user;
         log = new ProgressLog(out, cluster.timer());
-        lock = new Lock(kube, cluster.timer(), holder());
+        lock = new Lock(kube, cluster.timer(), holder(), options.timeout(), log);
+        records = new RecordStore(kube, lock);
         waiter = new Waiter(kube, cluster.timer(), log, user::diagnose);
         servers = new ServerHealth(kube, diagnostics);
         gate = new HealthGate(cluster, waiter, log, options, diagnostics);
     }
 
-    /** Runs the work while it holds the lock of these namespaces. */
+    /** Runs the work while it holds the locks of these stacks. */
     @SuppressWarnings("FutureReturnValueIgnored") // neither task throws, and Lock.check reports a failed renewal
-    void locked(List<String> namespaces, Runnable work) {
+    void locked(Collection<StackName> stacks, Runnable work) {
         Thread onInterrupt = new Thread(() -> {
             isInterrupted = true;
             lock.close();
@@ -58,8 +63,10 @@ final class Session {
             long period = Lock.RENEWAL.toSeconds();
             background.scheduleWithFixedDelay(lock::renew, period, period, TimeUnit.SECONDS);
             background.scheduleWithFixedDelay(log::heartbeat, period, period, TimeUnit.SECONDS);
-            namespaces.forEach(namespace -> lock.acquire(namespace, log));
+            hold(stacks);
             work.run();
+        } catch (Lock.BusyException busy) {
+            throw busy.asFailure();
         } catch (StoppedException e) {
             // Ctrl-C also reaches kubectl, whose failure is no fault of the cluster.
             if (!isInterrupted) {
@@ -71,6 +78,24 @@ final class Session {
             background.shutdownNow();
             removeHook(onInterrupt);
         }
+    }
+
+    /** Locks these stacks in place of the present ones. */
+    void hold(Collection<StackName> stacks) {
+        lock.hold(stacks);
+        records.forget();
+    }
+
+    /** Notes that the command has changed something, or has had to wait for the servers. */
+    void hadWork() {
+        hasHadWork = true;
+    }
+
+    /** Runs a part of a procedure, and returns whether it has found everything done. */
+    boolean findsDone(Runnable part) {
+        hasHadWork = false;
+        part.run();
+        return !hasHadWork;
     }
 
     /** Sets what is printed last if the work fails, pauses or is interrupted. */
@@ -85,6 +110,7 @@ final class Session {
 
     /** Prints and runs an action that is in no plan. */
     void run(Action action) {
+        hadWork();
         lock.check();
         runner(Redactor::text).run(action, RunningStack.line(cluster.context(), action));
     }

@@ -10,12 +10,15 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
-import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.redact.Redactor;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Runs a system's own procedure in a session. */
 record SessionConsole(Session session, Notes notes) implements Console {
@@ -24,13 +27,18 @@ record SessionConsole(Session session, Notes notes) implements Console {
 
     /** Runs a routine, and forgets its notes when it has finished. */
     static void run(Session session, Action action, Operation.Routine routine) {
-        Notes notes = Notes.of(
-                session.kube,
-                routine.command().get(0),
-                action.namespace(),
-                LiveStacks.name(new Workload(Objects.requireNonNull(action.target()))));
+        List<String> command = routine.command();
+        Notes notes = new Notes(
+                session.records,
+                StackName.of(new Workload(Objects.requireNonNull(action.target()))),
+                OperationRecord.Section.REBALANCE,
+                Collections.singletonMap(
+                        OperationRecord.ARGUMENTS, command.stream().skip(2).collect(Collectors.joining("\n"))));
         routine.body().accept(new SessionConsole(session, notes));
-        notes.delete();
+        // A precondition that only reads leaves the notes of the procedure around it.
+        if (command.get(0).equals(notes.section().toString())) {
+            notes.delete();
+        }
     }
 
     @Override
@@ -77,6 +85,9 @@ record SessionConsole(Session session, Notes notes) implements Console {
 
         session.waiter.until(session.options.timeout(), List.of(notes.namespace()), () -> {
             String text = status.get();
+            if (!text.isEmpty()) {
+                session.hadWork();
+            }
             return new Waiter.Poll(text.isEmpty(), text);
         });
     }
@@ -98,7 +109,6 @@ record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public void remember(String key, String value) {
-        session.lock.check();
         notes.put(key, value);
     }
 

@@ -1,34 +1,29 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.OperationRecords;
+import dev.statefulstack.internal.ops.live.StackName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/**
- * What the cluster has now.
- *
- * @param entries of the {@link Journal}
- */
-record Survey(Target target, List<String> missingNamespaces, Snapshot objects, List<Document> entries) {
-    static Survey of(Cluster cluster, Kube kube, Target target) {
+/** What the cluster has now. */
+record Survey(Target target, List<String> missingNamespaces, Snapshot objects, OperationRecords records) {
+    static Survey of(Cluster cluster, Target target) {
         Snapshot objects = cluster.stored(target.manifests());
         List<String> missing =
                 target.namespaces().stream().filter(cluster::lacksNamespace).toList();
         List<String> existing = new ArrayList<>(target.namespaces());
         existing.removeAll(missing);
-        return new Survey(target, missing, objects, Journal.entries(kube, target, existing));
-    }
-
-    Survey with(Target other) {
-        return new Survey(other, missingNamespaces, objects, entries);
+        return new Survey(target, missing, objects, OperationRecords.read(cluster.kube(), existing));
     }
 
     /** The live objects that the manifests name. Other stacks of the namespace are not among them. */
@@ -41,19 +36,30 @@ record Survey(Target target, List<String> missingNamespaces, Snapshot objects, L
                 .toList();
     }
 
-    /** Differs if somebody has changed the spec of a workload, or another run has made progress. */
-    Set<String> fingerprint() {
-        Set<String> versions = new TreeSet<>();
-        for (Document object : managedObjects()) {
-            if (WorkloadStatus.exists(object)) {
-                versions.add(metadata(object, "uid") + " " + metadata(object, "generation"));
-            }
+    /** Throws if somebody has changed the spec of a workload in these stacks since, or another run has made progress. */
+    void checkUnchanged(Session session, Set<StackName> stacks) {
+        List<Document> now = session.cluster.live(workloads(target.documents(), stacks));
+        if (!versions(now).equals(versions(workloads(managedObjects(), stacks)))
+                || stacks.stream()
+                        .anyMatch(stack -> !session.records
+                                .of(stack)
+                                .data()
+                                .equals(records.of(stack).data()))) {
+            throw StoppedException.failed("the cluster has changed since the plan was made, so no step was run for "
+                    + Counts.first(5, stacks.stream().map(StackName::toString).toList())
+                    + "\n  fix: run the same command again");
         }
-        entries.forEach(entry -> versions.add(metadata(entry, "uid") + " " + metadata(entry, "resourceVersion")));
-        return versions;
     }
 
-    private static String metadata(Document object, String field) {
-        return Nodes.text(object.root(), "metadata", field);
+    private List<Document> workloads(List<Document> objects, Set<StackName> stacks) {
+        return objects.stream()
+                .filter(each -> WorkloadStatus.exists(each) && target.owners().isIn(each, stacks))
+                .toList();
+    }
+
+    private static Set<String> versions(List<Document> workloads) {
+        return workloads.stream()
+                .map(each -> each.uid() + " " + Nodes.text(each.root(), "metadata", "generation"))
+                .collect(Collectors.toSet());
     }
 }

@@ -19,6 +19,8 @@ import dev.statefulstack.internal.ops.gitops.GitComparison;
 import dev.statefulstack.internal.ops.gitops.GitOps;
 import dev.statefulstack.internal.ops.gitops.Reconciler;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.Collections;
 import java.util.HashMap;
@@ -295,6 +297,14 @@ final class Suspension {
         target.namespaces().forEach(namespace -> kube.deleteConfigMap(namespace, record.name()));
     }
 
+    private boolean isPastPointOfNoReturn() {
+        OperationRecords found = OperationRecords.read(kube, target.namespaces());
+        return target.owners().of(target.documents()).stream()
+                .anyMatch(stack -> found.of(stack)
+                        .get(OperationRecord.Section.APPLY, OperationRecord.ABANDONABLE)
+                        .equals("false"));
+    }
+
     private void remind(ProgressLog log) {
         ShellLine shell = new ShellLine(cluster.context(), UnaryOperator.identity());
         for (SuspensionRecord record : records.values()) {
@@ -302,6 +312,11 @@ final class Suspension {
             try {
                 name.read(kube).filter(each -> isOurs(name, each)).ifPresent(reconciler -> {
                     log.heading(name + " is still suspended");
+                    if (isPastPointOfNoReturn()) {
+                        log.line(
+                                "The operation is past its point of no return, so do not resume it by hand. A run that finishes resumes it.");
+                        return;
+                    }
                     log.line("A run that finishes resumes it. To let it apply what Git has instead:");
                     log.line(shell.kubectl(
                             name.namespace(),

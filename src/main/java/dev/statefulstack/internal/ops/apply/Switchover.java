@@ -13,6 +13,7 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Moves a stack's primary or leader to another member: shows the command, asks, takes the lock of {@code apply}, and runs it. */
+/** Moves a stack's primary or leader to another member: shows the command, asks, takes the stack's lock, and runs it. */
 @Internal
 public final class Switchover {
     /** A handover that takes longer has been refused. */
@@ -59,7 +60,7 @@ public final class Switchover {
         Switchover switchover = of(stack).orElseThrow(() -> unsupported(stack));
         switchover.checkSuccessor(to);
         out.println(cluster.contextLine());
-        stack.check(found, options);
+        stack.check(found, OperationRecord.Section.RESTART, options);
         Roles roles = stack.roles(found);
         String primary = roles.leader()
                 .orElseThrow(() -> RunningStack.refusal(
@@ -81,7 +82,7 @@ public final class Switchover {
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
         session.locked(
-                List.of(found.namespace()),
+                List.of(stack.name()),
                 () -> StoppedException.within(
                         "stopped: ",
                         "\nstatefulstack status shows the " + stack.leaderTerm() + ".",
@@ -142,7 +143,7 @@ public final class Switchover {
     }
 
     private void execute(Session session, String primary, String successor) {
-        stack.check(stack.now(), session.options);
+        stack.check(stack.now(), OperationRecord.Section.RESTART, session.options);
         stack.awaitAvailable(session);
         session.gate.pass(stack.guard());
         if (!stack.roles(stack.now()).leader().equals(Optional.of(primary))) {

@@ -16,9 +16,11 @@ final class Target {
     private final List<String> namespaces;
     private final Set<String> workloadNames = new TreeSet<>();
     private final String digest;
+    private final Owners owners;
 
     Target(Snapshot manifests) {
         this.manifests = manifests;
+        owners = new Owners(manifests.documents());
         Set<String> named = new TreeSet<>();
         StringBuilder text = new StringBuilder();
         for (Document document : manifests.documents()) {
@@ -51,14 +53,13 @@ final class Target {
         return manifests.documents();
     }
 
-    /** Sorted, so that all runs lock them in one order. An empty string is the namespace of the context. */
+    /** Returns the namespaces, sorted. An empty string is the namespace of the context. */
     List<String> namespaces() {
         return namespaces;
     }
 
-    /** The namespace of the {@link Journal}. */
-    String home() {
-        return namespaces.get(0);
+    Owners owners() {
+        return owners;
     }
 
     Set<String> workloadNames() {

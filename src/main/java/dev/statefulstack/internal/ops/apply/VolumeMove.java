@@ -69,7 +69,7 @@ final class VolumeMove {
 
     void run() {
         Set<String> rebuilt = new HashSet<>();
-        String unfinished = Replacement.unfinished(stack);
+        String unfinished = Replacement.unfinished(session, stack);
         if (wanted.pods().contains(unfinished)) {
             replace(unfinished);
         }
@@ -90,6 +90,6 @@ final class VolumeMove {
 
     private void replace(String pod) {
         session.log.line("replacing " + pod);
-        new Replacement(session, stack, pod).run();
+        new Replacement(session, stack, pod).run(true);
     }
 }

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.cluster;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A command ends before its last step. The message says why, and what to do. */
 @Internal
@@ -27,6 +28,19 @@ public final class StoppedException extends RuntimeException {
 
     public static StoppedException failed(String message) {
         return new StoppedException(message, false, List.of());
+    }
+
+    /** Combines the stops of several stacks. It is a pause only if each of them is. */
+    public static StoppedException all(List<StoppedException> stops) {
+        return stops.size() == 1
+                ? stops.get(0)
+                : new StoppedException(
+                        stops.stream().map(StoppedException::getMessage).collect(Collectors.joining("\n")),
+                        stops.stream().allMatch(StoppedException::isPause),
+                        stops.stream()
+                                .flatMap(each -> each.namespaces.stream())
+                                .distinct()
+                                .toList());
     }
 
     /** A failure that {@code doctor} may explain. */

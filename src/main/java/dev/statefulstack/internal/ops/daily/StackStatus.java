@@ -36,7 +36,8 @@ record StackStatus(
     /** The disk is the used percentage of the member's fullest volume. */
     record Member(LiveStack.Member member, Value<String> role, Value<Long> lag, Value<Integer> disk) {}
 
-    static StackStatus absent(LiveStack declared) {
+    /** Returns the status of a stack without workloads, with the problems that explain that, if there are any. */
+    static StackStatus absent(LiveStack declared, List<String> problems) {
         return new StackStatus(
                 declared,
                 true,
@@ -45,7 +46,7 @@ record StackStatus(
                 Value.none(),
                 Value.none(),
                 Value.none(),
-                List.of("it is in the manifests, but not in the cluster"),
+                problems.isEmpty() ? List.of("it is in the manifests, but not in the cluster") : problems,
                 List.of(),
                 Drift.NONE);
     }

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.daily;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -11,6 +12,7 @@ import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.plan.BackupPaths;
@@ -26,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes six calls for each namespace. */
+/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes eight calls for each namespace. */
 @Internal
 public final class Status {
     private final List<StackStatus> stacks;
@@ -40,6 +42,19 @@ public final class Status {
     /** What all systems know about their health and their certificates. */
     public record Knowledge(List<Diagnostics> diagnostics, List<SystemComparison> credentials) {}
 
+    /** Finds the stacks of a namespace, without pods. One whose StatefulSet an operation has deleted for the moment has no workload. */
+    public static List<LiveStack> stacks(Kube kube, String namespace, Map<String, Administration> systems) {
+        List<LiveStack> stacks = new ArrayList<>(LiveStacks.readWithoutPods(kube, namespace, systems));
+        for (OperationRecord record : Operations.read(kube, namespace, stacks).unfinished()) {
+            if (stacks.stream()
+                    .noneMatch(stack -> stack.name().equals(record.stack().name()))) {
+                stacks.add(new LiveStack(
+                        namespace, record.stack().name(), Value.UNKNOWN, null, List.of(), List.of(), List.of()));
+            }
+        }
+        return stacks;
+    }
+
     /**
      * Asks the stacks.
      *
@@ -50,12 +65,12 @@ public final class Status {
     public static Status read(
             Kube kube, List<LiveStack> live, List<LiveStack> absent, Knowledge systems, Duration timeout, Instant now) {
         Reader reader = new Reader(kube, systems, timeout, now);
-        return new Status(
-                Stream.concat(
-                                reader.fetch(live).stream().map(reader::status),
-                                absent.stream().map(StackStatus::absent))
-                        .toList(),
-                now);
+        List<StackStatus> all = new ArrayList<>();
+        reader.fetch(live.stream().filter(stack -> !stack.main().isEmpty()).toList())
+                .forEach(checks -> all.add(reader.status(checks)));
+        Stream.concat(live.stream().filter(stack -> stack.main().isEmpty()), absent.stream())
+                .forEach(stack -> all.add(reader.absent(stack)));
+        return new Status(all, now);
     }
 
     /** Whether every stack is healthy or stopped, and everything could be read. */
@@ -82,6 +97,8 @@ public final class Status {
         private final Map<String, Drift> drifts = new ConcurrentHashMap<>();
         private final Map<String, String> unreadDrifts = new ConcurrentHashMap<>();
         private final Map<String, Suspensions> suspensions = new ConcurrentHashMap<>();
+
+        private final Map<String, Operations> operations = new ConcurrentHashMap<>();
 
         Reader(Kube kube, Knowledge systems, Duration timeout, Instant now) {
             this.kube = kube;
@@ -129,6 +146,7 @@ public final class Status {
                         .filter(stack -> stack.namespace().equals(namespace))
                         .toList();
                 reads.add(() -> readDrift(namespace, stacks));
+                reads.add(() -> operations.put(namespace, Operations.read(kube, namespace, stacks)));
                 reads.add(() -> suspensions.put(namespace, Suspensions.read(kube, namespace)));
                 reads.add(() -> backups.put(namespace, new BackupRuns(kube, namespace)));
                 reads.add(() ->
@@ -155,6 +173,7 @@ public final class Status {
         StackStatus status(ServerChecks servers) {
             LiveStack stack = servers.stack();
             Findings findings = new Findings();
+            Objects.requireNonNull(operations.get(stack.namespace())).check(stack, findings);
             checkReadiness(stack, findings);
             servers.checkHealth(answers, findings);
             Roles roles = Roles.of(stack, answers);
@@ -183,6 +202,14 @@ public final class Status {
                     masked(findings.problems),
                     masked(findings.unseen),
                     drifts.getOrDefault(stack.namespace(), Drift.NONE).of(stack));
+        }
+
+        StackStatus absent(LiveStack stack) {
+            Findings findings = new Findings();
+            operations
+                    .computeIfAbsent(stack.namespace(), namespace -> Operations.read(kube, namespace, List.of()))
+                    .check(stack, findings);
+            return StackStatus.absent(stack, masked(findings.problems));
         }
 
         private static List<String> masked(Set<String> lines) {

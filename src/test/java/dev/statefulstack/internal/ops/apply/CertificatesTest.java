@@ -62,12 +62,11 @@ class CertificatesTest {
         Plans plans = Plans.between(old, now);
         Snapshot live = Snapshot.ofText("live", old);
         kube.workloads = Workload.in(live.documents());
-        Survey survey = new Survey(plans.target(), List.of(), live, List.of());
-        Journal journal = Journal.create(kube, plans.target(), new Baseline(live, List.of()));
+
         Certificates certificates = new Certificates(
                 SecretPlan.of(plans.target().documents(), Systems.changes(), cluster)
                         .certificates(plans.target().documents()),
-                new Proposal(survey, plans.change(), plans.schedule(), journal, null, List.of()),
+                plans.proposal(live),
                 Systems.changes(),
                 options);
         printed = String.join("\n", certificates.text());

@@ -5,6 +5,7 @@ import static dev.statefulstack.internal.ops.apply.FakeCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -143,7 +144,7 @@ class HealthGateTest {
         HealthGate gate =
                 new HealthGate(cluster.cluster(), cluster.waiter, cluster.log, options, Systems.diagnostics());
         try {
-            new Disruptions(plan.change(), plan.schedule(), plan.target(), List.of())
+            new Disruptions(plan.proposal(Snapshot.ofCluster(List.of())), plan.schedule())
                     .before(plan.step(step))
                     .forEach(gate::pass);
             return "";

@@ -2,11 +2,14 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.Turn;
 import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** The plan between two versions, as {@code apply} sees it. */
@@ -19,7 +22,23 @@ record Plans(Change change, Target target, Schedule schedule) {
         KubernetesVersion version = Objects.requireNonNull(KubernetesVersion.parse(KubernetesVersion.DEFAULT));
         Target target = new Target(Snapshot.ofText("new.yaml", now));
         Change change = Systems.change(Snapshot.ofText("old.yaml", old), target.manifests(), version, version);
-        return new Plans(change, target, new Schedule(change.steps(), target));
+        Turn turn = Turn.formerOrder(change);
+        return new Plans(change, target, new Schedule(turn, target.owners().of(turn.objects()), target.digest(), 0));
+    }
+
+    /** Returns the only round of a run in a cluster with these objects. */
+    Proposal proposal(Snapshot live) {
+        Survey survey = new Survey(target, List.of(), live, new OperationRecords(Map.of(), List.of()));
+        return new Proposal(
+                survey,
+                new EarlierRuns(Map.of(), Map.of(), List.of()),
+                live.documents(),
+                target.documents(),
+                change,
+                List.of(schedule),
+                Map.of(),
+                Map.of(),
+                false);
     }
 
     /** The first step that prints these words. */

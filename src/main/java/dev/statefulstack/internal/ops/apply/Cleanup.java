@@ -1,0 +1,99 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.change.StackSystems;
+import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Wait;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.plan.Labels;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Pays what the operation record of one stack owes, before {@code apply} changes that stack. Each part is safe to run twice. */
+record Cleanup(Session session, StackName stack, List<Document> manifests, List<SystemComparison> systems) {
+    /** Whether a record has notes that any {@code apply} of its stack must settle. */
+    static boolean isOwed(OperationRecord record) {
+        return record.has(Section.REPLACE) || record.has(Section.REBALANCE);
+    }
+
+    /** Takes back the steps of an abandoned operation. A Job that it has left may still work on a volume, so that ends first. */
+    void undo(Resolution resolution, ActionRunner runner) {
+        Journal journal = new Journal(session.records);
+        session.log.heading("abandoning the unfinished apply of " + stack);
+        journal.abandon(resolution.operation());
+        for (Action action : resolution.undo()) {
+            session.lock.check();
+            if (action.operation() instanceof Operation.RunJob job) {
+                runner.jobs().end(job.job());
+            } else if (!(action.operation() instanceof Wait && session.options.isRepair())) {
+                runner.run(action, RunningStack.line(session.cluster.context(), action));
+            }
+        }
+        journal.delete(List.of(stack));
+    }
+
+    /** Ends a replacement and a reassignment that no step is going to continue. */
+    void settle(boolean keepsReplacement) {
+        if (!keepsReplacement) {
+            settleReplacement();
+        }
+        owing(Section.REBALANCE).map(RunningStack::found).ifPresent(found -> {
+            session.log.heading("cleaning up the reassignment of " + stack);
+            Notes notes = new Notes(session.records, stack, Section.REBALANCE);
+            Objects.requireNonNull(found.administration()).abandon(found.sets(), new SessionConsole(session, notes));
+            notes.delete();
+        });
+    }
+
+    void settleReplacement() {
+        owing(Section.REPLACE).ifPresent(running -> Replacement.settle(session, running, ""));
+    }
+
+    /** Returns the stack if its record has the section, and its servers can be asked. */
+    private Optional<RunningStack> owing(Section section) {
+        return session.records.of(stack).has(section)
+                ? running()
+                        .filter(each ->
+                                !each.found().isStopped() && each.found().administration() != null)
+                : Optional.empty();
+    }
+
+    /** Drops a restart whose pods are all gone, and with the user's flag a rotation. */
+    void dropObsolete() {
+        OperationRecord record = session.records.of(stack);
+        if (record.has(Section.RESTART)
+                && running()
+                        .filter(each ->
+                                !RollingRestart.left(each.found(), record).isEmpty())
+                        .isEmpty()) {
+            new Notes(session.records, stack, Section.RESTART).delete();
+        }
+        if (record.has(Section.ROTATE) && UnfinishedApply.mayDrop(session.options)) {
+            new Notes(session.records, stack, Section.ROTATE).delete();
+        }
+    }
+
+    private Optional<RunningStack> running() {
+        Map<String, Administration> known = new HashMap<>();
+        for (Workload set : Workload.statefulSetsIn(manifests)) {
+            Optional.ofNullable(StackSystems.of(set, systems))
+                    .ifPresent(system ->
+                            known.put(Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME), system));
+        }
+        return LiveStacks.read(session.kube, stack.namespace(), known).stream()
+                .filter(each -> each.name().equals(stack.name()) && !each.sets().isEmpty())
+                .findFirst()
+                .map(found -> new RunningStack(session.kube, found));
+    }
+}

@@ -1,0 +1,185 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the actions of an unfinished {@code apply} have done to a stack's StatefulSets, and how to take that back. */
+record Footprint(Goal goal, Track track, Position position, List<Document> live) {
+    /**
+     * Returns what somebody else has changed since; empty for nothing. The remaining steps could then delete the PVC of a member that is
+     * back, or remove a member that was never drained.
+     */
+    String foreignChange() {
+        for (Workload set : Workload.statefulSetsIn(goal.manifests())) {
+            Document manifest = set.document();
+            Integer found = find(live, manifest).map(Footprint::replicas).orElse(-1);
+            if (!possibleReplicas(manifest).contains(found)) {
+                return "somebody has " + (found < 0 ? "deleted " + manifest : "scaled " + manifest + " to " + found);
+            }
+            boolean hasNewImages = finished().stream().anyMatch(action -> writes(action, manifest));
+            Optional<String> former = find(goal.baseline(), manifest).map(Footprint::image);
+            if (hasNewImages
+                    && former.filter(image -> !image.equals(image(manifest))).isPresent()
+                    && former.equals(find(live, manifest).map(Footprint::image))) {
+                return "somebody has reverted the image of " + manifest;
+            }
+        }
+        return "";
+    }
+
+    /** Returns the numbers of replicas that a StatefulSet can have now, with -1 for none at all. A step may be partly repeated. */
+    private Set<Integer> possibleReplicas(Document set) {
+        Set<Integer> possible = new HashSet<>();
+        possible.add(find(goal.baseline(), set).map(Footprint::replicas).orElse(-1));
+        for (Position each : track.own()) {
+            Optional<Integer> replicas = replicasAfter(track.schedule().action(each), set);
+            if (replicas.isPresent() && position.isPast(each)) {
+                possible.clear();
+            }
+            if (each.step() <= position.step()) {
+                replicas.ifPresent(possible::add);
+            }
+        }
+        return possible;
+    }
+
+    private static Optional<Integer> replicasAfter(Action action, Document set) {
+        if (action.operation() instanceof Write.Scale scale && isAbout(action, set)) {
+            return Optional.of(scale.replicas());
+        }
+        if (action.operation() instanceof Write.Delete && isAbout(action, set)) {
+            return Optional.of(-1);
+        }
+        return find(Schedule.applied(List.of(action)), set).map(Footprint::replicas);
+    }
+
+    /** Whether the action gives the StatefulSet a pod template. */
+    static boolean writes(Action action, Document set) {
+        return find(Schedule.applied(List.of(action)), set).isPresent()
+                || (action.operation() instanceof Write.Patch patch
+                        && isAbout(action, set)
+                        && patch.fields().stream()
+                                .anyMatch(field -> field.path().contains("template")));
+    }
+
+    private static boolean isAbout(Action action, Document set) {
+        return action.operation() instanceof Write write && write.objects().equals(Selection.of(set));
+    }
+
+    /** Whether a StatefulSet may have its new manifest. */
+    boolean hasAppliedAny() {
+        return !Workload.statefulSetsIn(Schedule.applied(track.begun(position))).isEmpty();
+    }
+
+    /** Returns the commands that give the StatefulSets the state in which the operation has left them. */
+    List<Action> redo() {
+        Map<List<Object>, Action> last = new LinkedHashMap<>();
+        for (Workload set : Workload.statefulSetsIn(goal.manifests())) {
+            for (Action action : finished()) {
+                if (action.operation() instanceof Write.Patch && writes(action, set.document())) {
+                    last.put(List.of(set.name(), "template"), action);
+                }
+            }
+            for (Action action : finished()) {
+                replicasAfter(action, set.document())
+                        .filter(replicas -> replicas >= 0)
+                        .ifPresent(replicas -> last.put(List.of(set.name(), "replicas"), Actions.scale(set, replicas)));
+            }
+        }
+        return List.copyOf(last.values());
+    }
+
+    /** Returns the actions that end the operation's Jobs, bring back the StatefulSets, and undo the servers' commands. */
+    List<Action> undo() {
+        List<Action> undo = new ArrayList<>();
+        List<Action> begun = track.begun(position);
+        begun.stream()
+                .filter(action -> action.operation() instanceof Operation.RunJob)
+                .forEach(undo::add);
+        for (Workload set : displaced()) {
+            undo.add(
+                    find(live, set.document()).isPresent()
+                            ? Actions.scale(set, set.replicas())
+                            : Actions.apply("", "", List.of(AppliedManifest.asManifest(set.document()))));
+        }
+        displaced().stream().filter(this::wasScaled).forEach(set -> undo.addAll(Actions.rolled(set)));
+        // The servers of a stack that somebody has stopped or deleted cannot answer.
+        if (Workload.statefulSetsIn(afterUndo()).stream().anyMatch(set -> set.replicas() > 0)) {
+            for (int i = begun.size() - 1; i >= 0; i--) {
+                begun.get(i).undo().stream()
+                        .filter(action -> !action.isManual())
+                        .forEach(undo::add);
+            }
+        }
+        return undo;
+    }
+
+    /** Returns the stack's objects as they are after the {@link #undo}. */
+    List<Document> afterUndo() {
+        List<Document> restored = displaced().stream().map(Workload::document).toList();
+        return Stream.concat(live.stream().filter(each -> find(restored, each).isEmpty()), restored.stream())
+                .toList();
+    }
+
+    /** Returns the StatefulSets of the baseline that the operation has scaled or deleted, and that lack their new manifests. */
+    private List<Workload> displaced() {
+        return Workload.statefulSetsIn(goal.baseline()).stream()
+                .filter(set -> find(goal.manifests(), set.document()).isPresent())
+                .filter(set -> find(live, set.document())
+                        .map(now -> wasScaled(set)
+                                && AppliedManifest.areEqual(
+                                        AppliedManifest.asManifest(now), AppliedManifest.asManifest(set.document())))
+                        .orElseGet(() -> possibleReplicas(set.document()).contains(-1)))
+                .toList();
+    }
+
+    private boolean wasScaled(Workload set) {
+        return track.own().stream()
+                .filter(each ->
+                        each.step() < position.step() || (each.step() == position.step() && position.action() >= 0))
+                .map(track.schedule()::action)
+                .anyMatch(action -> action.operation() instanceof Write.Scale && isAbout(action, set.document()));
+    }
+
+    private List<Action> finished() {
+        return track.own().stream()
+                .filter(position::isPast)
+                .map(track.schedule()::action)
+                .toList();
+    }
+
+    static Optional<Document> find(List<Document> documents, Document object) {
+        return documents.stream()
+                .filter(each -> AppliedManifest.isSame(each, object))
+                .findFirst();
+    }
+
+    private static int replicas(Document set) {
+        return new Workload(set).replicas();
+    }
+
+    /** Returns the image of a workload's first container. */
+    static String image(Document workload) {
+        return new Workload(workload)
+                .containers().stream()
+                        .limit(1)
+                        .map(each -> Nodes.text(each, "image"))
+                        .collect(Collectors.joining());
+    }
+}

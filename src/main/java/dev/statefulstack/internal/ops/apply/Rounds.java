@@ -1,0 +1,195 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.change.StackDependencies;
+import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.ops.apply.Resolution.Kind;
+import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.ops.live.StackName;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Runs the turns of a proposal, each under the locks of its own stacks. If it has continued an operation, it plans the rest of the script
+ * from what the cluster has then, asks again, and runs that.
+ *
+ * <p>A stack that pauses, is locked, or fails in an earlier run's operation holds up only its clients. Any other failure ends the run.
+ */
+final class Rounds {
+    private final Session session;
+    private final Planner planner;
+    private final List<SystemComparison> systems;
+
+    /** Prints a later round's plan, and throws unless it may run. */
+    private final Consumer<Proposal> approval;
+
+    /** The stacks that stay locked from the first turn to the last. */
+    private final Set<StackName> alwaysLocked;
+
+    private final Set<StackName> checked = new HashSet<>();
+    private final Set<Schedule> preflighted = new HashSet<>();
+    private final Set<StackName> halted = new TreeSet<>();
+    private final Set<StackName> corrected = new TreeSet<>();
+    private final List<StoppedException> stops = new ArrayList<>();
+    private Proposal proposal;
+
+    Rounds(
+            Session session,
+            Planner planner,
+            List<SystemComparison> systems,
+            Proposal first,
+            Set<StackName> alwaysLocked,
+            Consumer<Proposal> approval) {
+        this.session = session;
+        this.planner = planner;
+        this.systems = systems;
+        this.approval = approval;
+        this.alwaysLocked = alwaysLocked;
+        proposal = first;
+    }
+
+    /** Returns the stacks without whose locks the run can do nothing. */
+    Set<StackName> firstLocks() {
+        Set<StackName> stacks = new TreeSet<>(alwaysLocked);
+        stacks.addAll(proposal.earlier().convertedStacks());
+        if (isSingleTurn()) {
+            stacks.addAll(proposal.schedules().get(0).stacks());
+        }
+        return stacks;
+    }
+
+    /** Runs the preflight check of a single turn now, before Secrets are created or a GitOps tool is suspended. */
+    void preflightFirst() {
+        if (isSingleTurn()) {
+            preflight(proposal.schedules().get(0));
+        }
+    }
+
+    private boolean isSingleTurn() {
+        return proposal.schedules().size() == 1 && !proposal.defers();
+    }
+
+    private void preflight(Schedule schedule) {
+        if (preflighted.add(schedule)) {
+            Preflight.check(
+                    session,
+                    schedule.actionsFrom(proposal.start(schedule, session.options), session.options),
+                    proposal.baseline(),
+                    proposal.manifests());
+        }
+    }
+
+    /** Throws unless the {@link #firstLocks} stacks are as they were planned. */
+    void checkFirst() {
+        lock(firstLocks());
+    }
+
+    /** @param awaitsAll whether unchanged workloads are awaited too, because they may have lacked a Secret */
+    void run(boolean awaitsAll) {
+        try {
+            do {
+                proposal.earlier().convert(session);
+                proposal.schedules().forEach(schedule -> run(schedule, awaitsAll && stops.isEmpty()));
+            } while (proposal.continues() && planNext());
+        } catch (StoppedException last) {
+            stops.add(last);
+        }
+        if (!stops.isEmpty()) {
+            throw StoppedException.all(stops);
+        }
+    }
+
+    private boolean planNext() {
+        Target target = proposal.survey().target();
+        corrected.addAll(proposal.with(Kind.CORRECT));
+        checked.clear();
+        if (halted.containsAll(target.owners().of(target.documents()))) {
+            return false;
+        }
+        StoppedException.within("in the rest of the manifests, ", "", () -> {
+            proposal = planner.propose(Survey.of(session.cluster, target), halted, corrected);
+            if (proposal.hasWork()) {
+                approval.accept(proposal);
+            }
+        });
+        return proposal.hasWork();
+    }
+
+    private void run(Schedule schedule, boolean awaitsAll) {
+        Set<StackName> stacks = schedule.stacks();
+        if (!Collections.disjoint(stacks, halted)) {
+            return;
+        }
+        try {
+            lock(stacks);
+            preflight(schedule);
+            new Execution(proposal, schedule, session, systems).run(awaitsAll);
+        } catch (Lock.BusyException busy) {
+            halt(stacks, busy.asFailure());
+        } catch (StoppedException stop) {
+            if (!stop.isPause()
+                    && !stacks.isEmpty()
+                    && proposal.with(Kind.CORRECT).containsAll(stacks)) {
+                // The operation's own remaining steps may be what the stack lacks.
+                session.log.heading("the correction follows the operation, because it has "
+                        + String.valueOf(stop.getMessage()).lines().findFirst().orElse(""));
+            } else if (stop.isPause()
+                    || stacks.stream()
+                            .anyMatch(stack -> proposal.survey()
+                                    .records()
+                                    .of(stack)
+                                    .operation()
+                                    .isPresent())) {
+                halt(stacks, stop);
+            } else {
+                throw stop;
+            }
+        }
+    }
+
+    /** Leaves the stacks as they are. Their clients wait too, unless they have their new manifests. */
+    private void halt(Set<StackName> stacks, StoppedException stop) {
+        stops.add(stop);
+        halted.addAll(stacks);
+        Target target = proposal.survey().target();
+        StackDependencies dependencies = StackDependencies.of(target.documents());
+        Map<StackName, List<Document>> scripts = target.owners().group(target.documents());
+        Set<String> behind = new HashSet<>();
+        for (StackName stack : stacks) {
+            Resolution resolution = proposal.resolutions().get(stack);
+            boolean hasScript = resolution == null || resolution.kind() != Kind.CONTINUE || resolution.isScript();
+            if (!hasScript
+                    || !StackProgress.of(session.records.of(stack).section(Section.APPLY))
+                            .is(Mark.APPLIED)) {
+                scripts.getOrDefault(stack, List.of()).forEach(each -> behind.add(each.stackId()));
+            }
+        }
+        for (int known = 0; known < behind.size(); ) {
+            known = behind.size();
+            scripts.forEach((stack, manifests) -> {
+                if (manifests.stream()
+                        .anyMatch(each -> !Collections.disjoint(dependencies.needs(each.stackId()), behind))) {
+                    halted.add(stack);
+                    manifests.forEach(each -> behind.add(each.stackId()));
+                }
+            });
+        }
+    }
+
+    private void lock(Set<StackName> stacks) {
+        Set<StackName> all = new TreeSet<>(stacks);
+        all.addAll(alwaysLocked);
+        session.hold(all);
+        all.removeAll(checked);
+        proposal.survey().checkUnchanged(session, all);
+        checked.addAll(all);
+    }
+}

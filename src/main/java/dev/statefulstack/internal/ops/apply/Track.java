@@ -1,0 +1,126 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
+import dev.statefulstack.internal.ops.live.StackName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * One stack's way through a schedule. It translates between a {@link Position} in the schedule and the stack's {@link StackProgress}.
+ *
+ * @param own the positions of the stack's actions, in order
+ */
+record Track(Schedule schedule, List<Position> own) {
+    /** Returns the track of each stack of a schedule. An action that is about none of them is on all tracks. */
+    static Map<StackName, Track> all(Schedule schedule, Owners owners) {
+        Map<StackName, Track> tracks = new TreeMap<>();
+        schedule.stacks().forEach(stack -> tracks.put(stack, new Track(schedule, new ArrayList<>())));
+        for (Position position : schedule.positions()) {
+            Action action = schedule.action(position);
+            Set<StackName> about = new TreeSet<>(owners.of(Schedule.applied(List.of(action))));
+            owners.of(action.target()).ifPresent(about::add);
+            about.retainAll(tracks.keySet());
+            (about.isEmpty() ? tracks.keySet() : about)
+                    .forEach(stack ->
+                            Objects.requireNonNull(tracks.get(stack)).own().add(position));
+        }
+        return tracks;
+    }
+
+    /** Returns the positions of the actions that have not finished. */
+    List<Position> from(Position position) {
+        return own.stream().filter(each -> !position.isPast(each)).toList();
+    }
+
+    List<Action> remaining(Position position) {
+        return from(position).stream().map(schedule::action).toList();
+    }
+
+    /** Returns the actions that have finished, or may have begun. */
+    List<Action> begun(Position position) {
+        return own.stream()
+                .filter(each -> !each.isPast(position))
+                .map(schedule::action)
+                .toList();
+    }
+
+    StackProgress progress(Position position) {
+        Set<Mark> marks = new TreeSet<>();
+        if (schedule.isProcedure()) {
+            marks.add(Mark.PROCEDURE);
+            if (begun(position).stream().anyMatch(Action::isPointOfNoReturn)) {
+                marks.add(Mark.COMMITTED);
+            }
+        }
+        List<Position> rest = from(position);
+        if (rest.stream().noneMatch(this::applies)) {
+            marks.add(Mark.APPLIED);
+        }
+        if (rest.isEmpty()) {
+            return new StackProgress(List.of(), -1, 0, marks);
+        }
+        Position next = rest.get(0);
+        List<Position> step = in(next.step());
+        boolean hasBegun = next.step() == position.step() && position.action() >= 0;
+        return new StackProgress(
+                rest.stream().map(Position::step).distinct().map(schedule::key).toList(),
+                hasBegun ? step.indexOf(next) : -1,
+                step.size(),
+                marks);
+    }
+
+    /** Whether the schedule has the step at which the stack has stopped. */
+    boolean knows(StackProgress progress) {
+        return progress.steps().isEmpty() || step(progress.steps().get(0)).isPresent();
+    }
+
+    /**
+     * Returns where the stack continues. With corrected manifests, the steps may differ from those that have begun: it then repeats a step
+     * with other actions, passes those that are gone, and never skips manifests that the cluster lacks.
+     */
+    Position position(StackProgress progress) {
+        Position position = Position.before(progress.steps().stream()
+                .flatMap(key -> step(key).stream())
+                .findFirst()
+                .orElse(schedule.steps().size()));
+        List<Position> applies = own.stream().filter(this::applies).toList();
+        List<Position> step = in(position.step());
+        if (knows(progress) && progress.action() >= 0 && !step.isEmpty()) {
+            position = step.get(step.size() == progress.actions() ? progress.action() : 0);
+        }
+        if (applies.isEmpty()) {
+            return position;
+        }
+        Position last = applies.get(applies.size() - 1);
+        if (progress.is(Mark.APPLIED)) {
+            boolean isFound =
+                    knows(progress) || position.step() < schedule.steps().size();
+            return isFound && position.isPast(last) ? position : schedule.after(last);
+        }
+        boolean skips = position.isPast(knows(progress) ? last : applies.get(0));
+        return skips ? Position.before(applies.get(0).step()) : position;
+    }
+
+    private Optional<Integer> step(String key) {
+        return own.stream()
+                .map(Position::step)
+                .filter(step -> schedule.key(step).equals(key))
+                .findFirst();
+    }
+
+    private List<Position> in(int step) {
+        return own.stream().filter(each -> each.step() == step).toList();
+    }
+
+    private boolean applies(Position position) {
+        return schedule.action(position).operation() instanceof Operation.Apply;
+    }
+}

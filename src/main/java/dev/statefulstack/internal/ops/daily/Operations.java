@@ -1,0 +1,76 @@
+package dev.statefulstack.internal.ops.daily;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecords;
+import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.text.redact.Redactor;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The unfinished operations of a namespace, for the commands that only report them.
+ *
+ * @param problem why they are unknown; empty if they were read
+ */
+@Internal
+public record Operations(List<OperationRecord> unfinished, String problem) {
+    public static final Operations NONE = new Operations(List.of(), "");
+
+    /** Reads them. The stacks tell to which one a workload in an older CLI's journal belongs. */
+    public static Operations read(Kube kube, String namespace, List<LiveStack> stacks) {
+        try {
+            List<Workload> sets =
+                    stacks.stream().flatMap(stack -> stack.sets().stream()).toList();
+            return new Operations(
+                    OperationRecords.read(kube, List.of(namespace)).unfinished(namespace, sets), "");
+        } catch (UnusableInputException e) {
+            return new Operations(List.of(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Reads those of the stacks in some manifests.
+     *
+     * @throws UnusableInputException if they are unknown
+     */
+    public static List<OperationRecord> ofManifests(Kube kube, List<Document> manifests) {
+        Map<StackName, List<Workload>> stacks = new TreeMap<>();
+        Workload.statefulSetsIn(manifests).forEach(set -> Groups.add(stacks, StackName.of(set), set));
+        OperationRecords records = OperationRecords.read(
+                kube,
+                stacks.keySet().stream().map(StackName::namespace).distinct().toList());
+        return stacks.entrySet().stream()
+                .map(stack -> records.of(stack.getKey(), stack.getValue()))
+                .filter(record -> record.operation().isPresent())
+                .toList();
+    }
+
+    /** Returns the lines for {@code doctor}. */
+    public String report() {
+        return problem.isEmpty()
+                ? Redactor.text(unfinished.stream().map(OperationRecord::report).collect(Collectors.joining()))
+                        .lines()
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining())
+                : Printable.line("not seen: unfinished operations: " + problem) + "\n";
+    }
+
+    void check(LiveStack stack, Findings findings) {
+        if (!problem.isEmpty()) {
+            findings.unseen.add("whether an operation is unfinished: " + problem);
+        }
+        unfinished.stream()
+                .filter(record -> record.stack().name().equals(stack.name()))
+                .forEach(record -> findings.problems.add(record.problem() + "; fix: " + record.fix()));
+    }
+}
