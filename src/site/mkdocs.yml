@@ -88,6 +88,7 @@ nav:
       - Rebuild a lost cluster: rebuild.md
       - Scale and recover: day-2-operations.md
       - Move data: moving-data.md
+      - Checks in procedures: procedures.md
       - Upgrade statefulstack: upgrade.md
       - Uninstall a stack: uninstall.md
   - Systems:
