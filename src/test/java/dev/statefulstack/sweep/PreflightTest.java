@@ -7,6 +7,7 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Environment;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -217,5 +218,19 @@ class PreflightTest {
         assertThat(REPLACE.run(withoutDisk, cluster).output())
                 .containsSubsequence(
                         "warning: the new data-db-2 would stay Pending", "no progress", "patch pv pv-data-db-2 ");
+    }
+
+    @Test
+    void anObstacleDoesNotProlongADowntime() {
+        SimulatedCluster cluster = start(UPGRADE);
+        UPGRADE.run(
+                (timeout, input, words) -> words.containsAll(List.of("delete", "data-db-1"))
+                        ? SimulatedCluster.error("token expired")
+                        : cluster.run(timeout, input, words),
+                cluster);
+        cluster.admission.denied.add("get cronjobs");
+
+        assertThat(UPGRADE.run(cluster, cluster).output())
+                .containsSubsequence("warning: you lack permissions", "--replicas=2");
     }
 }

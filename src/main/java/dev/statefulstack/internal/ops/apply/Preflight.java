@@ -2,7 +2,6 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -15,8 +14,10 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds before a procedure's first write what would stop it halfway. It checks, in this order:
@@ -113,12 +114,41 @@ final class Preflight {
                 .findFirst();
     }
 
+    /** Reports an obstacle. During a downtime it only warns, because a refusal would also hold back the step that ends it. */
     void refuse(String what, String fix) {
-        obstacles.add(Redactor.text(what) + "\n  fix: " + KubectlText.inContext(session.cluster.context(), fix));
+        String text = Redactor.text(what) + "\n  fix: " + fix;
+        if (!stacks().isEmpty() && stacks().stream().allMatch(this::isDown)) {
+            warn(text);
+        } else {
+            obstacles.add(text);
+        }
+    }
+
+    /** Returns the stacks that have a procedure. */
+    Set<String> stacks() {
+        return actions.stream()
+                .filter(Preflight::marksProcedure)
+                .map(Action::target)
+                .filter(Objects::nonNull)
+                .map(Document::stackId)
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the next action that scales the stack starts it. */
+    private boolean isDown(String stack) {
+        for (Action action : actions) {
+            Document target = action.target();
+            if (action.operation() instanceof Write.Scale scale
+                    && target != null
+                    && target.stackId().equals(stack)) {
+                return scale.replicas() > 0 && action.impact() == Action.Impact.NONE;
+            }
+        }
+        return false;
     }
 
     void warn(String text) {
-        session.log.heading("warning: " + Redactor.text(text));
+        ("warning: " + Redactor.text(text)).lines().forEach(session.log::heading);
     }
 
     /** Lists objects, once for all checks. If the user may not, it warns, and returns nothing. */

@@ -1,8 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -17,10 +15,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A Job whose pod pulls a workload's new images, and binds a volume of each new StorageClass. It has the workload's nodes, user and pull
@@ -35,12 +31,7 @@ record ProbeJob(Workload workload, List<String> images, List<NewVolume> volumes)
 
     /** Returns the probes for the stacks that have a procedure. Each image is pulled once. */
     static List<ProbeJob> of(Preflight preflight, List<NewVolume> volumes) {
-        Set<String> stacks = preflight.actions.stream()
-                .filter(Preflight::marksProcedure)
-                .map(Action::target)
-                .filter(Objects::nonNull)
-                .map(Document::stackId)
-                .collect(Collectors.toSet());
+        Set<String> stacks = preflight.stacks();
         Set<String> known = new HashSet<>();
         Workload.in(preflight.before).forEach(workload -> known.addAll(images(workload)));
         List<ProbeJob> probes = new ArrayList<>();
