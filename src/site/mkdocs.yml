@@ -82,6 +82,7 @@ nav:
       - Lint existing manifests: lint.md
       - Kustomize and placeholders: kustomize.md
       - Troubleshoot with doctor: doctor.md
+      - Compare the servers with your declarations: drift.md
       - Monitor: monitoring.md
       - Rotate credentials: credentials.md
       - Back up and restore: backups.md
