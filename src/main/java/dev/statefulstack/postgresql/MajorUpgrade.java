@@ -47,6 +47,10 @@ final class MajorUpgrade {
 
     private static final int FREE_MEGABYTES = 500;
 
+    /** Deletes the result of pg_upgrade while the old server runs. Its hard links would keep dropped files from being freed. */
+    private static final String REMOVE_RESULT =
+            "test -f \"$PGDATA/postmaster.pid\" && rm -rf \"${PGDATA%/*}/data.new\" && echo removed";
+
     /** TimescaleDB's update must be the first statement of its session. */
     private static final String UPDATE_EXTENSIONS =
             "set -eo pipefail; psql -XAt0c 'SELECT datname FROM pg_database WHERE datallowconn'"
@@ -146,7 +150,7 @@ final class MajorUpgrade {
         remedy.justBefore(
                 "upgrade-link",
                 "Run pg_upgrade for " + name + ". The old manifests still roll back.",
-                List.of(jobs.onVolume("upgrade")));
+                List.of(jobs.onVolume("upgrade").undoneBy(exec("sh", "-c", REMOVE_RESULT))));
         remedy.justBefore(
                 "upgrade-cut-over",
                 "Start PostgreSQL " + major + " on the data of " + name + " for the first time.",

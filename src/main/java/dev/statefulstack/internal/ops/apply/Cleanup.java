@@ -36,7 +36,11 @@ record Cleanup(Session session, StackName stack, List<Document> manifests, List<
             session.lock.check();
             if (action.operation() instanceof Operation.RunJob job) {
                 runner.jobs().end(job.job());
-            } else if (!(action.operation() instanceof Wait && session.options.isRepair())) {
+            } else if (session.options.isRepair()
+                    && (action.operation() instanceof Wait || action.operation() instanceof Operation.InPod)) {
+                session.log.line("warning: --repair does not wait for the servers, so run this when they are ready: "
+                        + RunningStack.line(session.cluster.context(), action));
+            } else {
                 runner.run(action, RunningStack.line(session.cluster.context(), action));
             }
         }

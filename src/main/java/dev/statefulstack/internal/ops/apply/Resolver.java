@@ -217,7 +217,8 @@ final class Resolver {
     }
 
     private Resolution abandon() {
-        boolean undoes = progress.is(Mark.PROCEDURE) && !progress.is(Mark.COMMITTED);
+        boolean undoes =
+                progress.is(Mark.PROCEDURE) && !progress.is(Mark.COMMITTED) && !UnfinishedApply.mayDrop(options);
         return new Resolution(
                 Kind.ABANDON,
                 operation,
