@@ -53,6 +53,7 @@ class UnfinishedOperationsTest {
     void anUpgradeFinishesAlthoughAnotherStacksChangeIsRefused() {
         Operator user = pastRollback();
         assertThat(user.fails(applying(NEW, ZK.replicas(7)))).containsSubsequence("vacuumdb", "must not be applied");
+        assertThat(user.fails(applying(NEW, ZK.replicas(7)))).contains("must not be applied");
         assertThat(user.records()).isEmpty();
     }
 

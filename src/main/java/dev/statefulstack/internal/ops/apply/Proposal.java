@@ -99,9 +99,10 @@ record Proposal(
         return starts(schedule, options).values().stream().min(Position.ORDER).orElse(Position.START);
     }
 
-    /** Whether an object or a record needs a change. */
+    /** Whether an object or a record needs a change, even one that is refused. */
     boolean hasWork() {
-        return steps() > 0
+        return !change.isApplicable()
+                || steps() > 0
                 || !earlier.converted().isEmpty()
                 || schedules.stream().anyMatch(each -> !each.stacks().isEmpty());
     }

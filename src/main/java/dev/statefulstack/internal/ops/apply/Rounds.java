@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.StackDependencies;
 import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
@@ -40,6 +41,9 @@ final class Rounds {
     private final Set<StackName> corrected = new TreeSet<>();
     private final List<StoppedException> stops = new ArrayList<>();
     private Proposal proposal;
+
+    /** Whether a turn was left out that also has stacks which need not wait. */
+    private boolean hasSkippedOthers;
 
     Rounds(
             Session session,
@@ -98,7 +102,7 @@ final class Rounds {
             do {
                 proposal.earlier().convert(session);
                 proposal.schedules().forEach(schedule -> run(schedule, awaitsAll && stops.isEmpty()));
-            } while (proposal.continues() && planNext());
+            } while ((proposal.continues() || hasSkippedOthers) && planNext());
         } catch (StoppedException last) {
             stops.add(last);
         }
@@ -111,6 +115,7 @@ final class Rounds {
         Target target = proposal.survey().target();
         corrected.addAll(proposal.with(Kind.CORRECT));
         checked.clear();
+        hasSkippedOthers = false;
         if (halted.containsAll(target.owners().of(target.documents()))) {
             return false;
         }
@@ -126,6 +131,14 @@ final class Rounds {
     private void run(Schedule schedule, boolean awaitsAll) {
         Set<StackName> stacks = schedule.stacks();
         if (!Collections.disjoint(stacks, halted)) {
+            session.log.heading("not applied yet, because a server that they use has not finished: "
+                    + Counts.first(
+                            5,
+                            stacks.stream()
+                                    .filter(halted::contains)
+                                    .map(StackName::toString)
+                                    .toList()));
+            hasSkippedOthers |= !halted.containsAll(stacks);
             return;
         }
         try {
