@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /** Describes the writes of one command in a sequence, and interrupts one of them. */
 final class InterruptedKubectl implements Kube {
     private static final Pattern QUESTION = Pattern.compile(
-            "^(health |role$|cat |df )|statefulstack-exit-code|member list|du -sk|netstats$|_cat/|--describe|api-versions|endpoint status");
+            "^(health |role$|cat |df )|statefulstack-exit-code|member list|du -sk|netstats$|_cat/|--describe|api-versions"
++ "|detached poll|nodetool status|cluster_status|SHOW server_version|compactionstats|pg_stat_progress");
     private static final Pattern RANDOM = Pattern.compile("(?<=-backup|-test)-[0-9a-z]{8}\\b|-[0-9a-f]{8,}\\b");
     private static final int LONGEST = 90;
 
@@ -56,9 +57,12 @@ final class InterruptedKubectl implements Kube {
 
     /** Returns one line that is the same in every run; empty unless the call is a write. */
     private static String describe(Arguments call, String input) {
-        if (call.onlyReads()
+        // Kafka's tools are the arguments of a script.
+int tool = call.command.lastIndexOf(" bash kafka-");
+String command = call.command.substring(Math.max(0, tool));
+if (call.onlyReads()
                 || call.verb.matches("wait|status|auth")
-                || QUESTION.matcher(call.command).find()
+                || QUESTION.matcher(command).find()
                 || HealthyAnswers.to(call.command) != null) {
             return "";
         }
@@ -71,11 +75,9 @@ final class InterruptedKubectl implements Kube {
                     .findFirst()
                     .orElse(keys.get(0));
         }
-        // A script's arguments follow it.
-        int tool = call.command.lastIndexOf(" bash kafka-");
-        String program = call.command.substring(tool >= 0 ? tool : Math.max(0, call.command.length() - LONGEST));
+        String program = tool >= 0 ? command : command.substring(Math.max(0, command.length() - LONGEST));
         String line = String.join(" ", call.verb, objects, call.option("--replicas"), program);
-        return objects.startsWith("lease")
+        return objects.matches("(lease|selfsubject).*")
                 ? ""
                 : RANDOM.matcher(line).replaceAll("").replaceAll("\\s+", " ").strip();
     }
