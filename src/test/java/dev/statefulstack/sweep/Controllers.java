@@ -66,7 +66,7 @@ record Controllers(Store store, Servers servers) {
 
     private List<ObjectNode> podsOf(ObjectNode workload) {
         return store.all("pod").stream()
-                .filter(pod -> name(pod).matches(name(workload) + "-[0-9]+"))
+                .filter(pod -> name(pod).substring(0, name(pod).lastIndexOf('-')).equals(name(workload)))
                 .toList();
     }
 

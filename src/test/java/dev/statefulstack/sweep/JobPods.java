@@ -1,5 +1,7 @@
 package dev.statefulstack.sweep;
 
+import java.util.List;
+import java.util.ArrayList;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The pods of completed Jobs. Only the comparison with the declarations reads them, so the store does not keep them. */
@@ -14,7 +16,7 @@ final class JobPods {
     }
 
     static String printed(Store store) {
-        StringBuilder out = new StringBuilder();
+        List<ObjectNode> pods = new ArrayList<>();
         for (ObjectNode job : store.all("job")) {
             if (!Controllers.isRunning(job)) {
                 ObjectNode pod = ((ObjectNode) job.at("/spec/template"))
@@ -31,9 +33,9 @@ final class JobPods {
                         .withObject("/state/terminated")
                         .put("exitCode", 0)
                         .put("message", Store.text(pod, "/" + REPORT));
-                out.append("---\n").append(pod).append('\n');
+                pods.add(pod);
             }
         }
-        return out.toString();
+        return Wire.list(pods);
     }
 }

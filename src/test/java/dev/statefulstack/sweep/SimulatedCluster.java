@@ -2,6 +2,8 @@ package dev.statefulstack.sweep;
 
 import static dev.statefulstack.sweep.Store.text;
 
+import java.util.stream.Collectors;
+import java.util.ArrayList;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import java.time.Duration;
@@ -93,16 +95,16 @@ final class SimulatedCluster implements Kube, Timer {
         List<String> keys = input.isEmpty()
                 ? call.keys(store)
                 : Store.parse(input).stream().map(Store::key).toList();
-        StringBuilder out = new StringBuilder();
-        for (String key : keys) {
+        List<ObjectNode> found = new ArrayList<>(); for (String key : keys) {
             ObjectNode object = store.objects.get(key);
             if (object != null) {
-                out.append(printed(object, call.option("-o"))).append('\n');
+                found.add(object);
             } else if (call.option("--ignore-not-found").isEmpty()) {
                 return notFound(key);
             }
         }
-        return ok(out.toString());
+        String format = call.option("-o");
+return ok(format.equals("yaml") ? Wire.list(found) : found.stream().map(object -> printed(object, format) + "\n").collect(Collectors.joining()));
     }
 
     private static String printed(ObjectNode object, String format) {
