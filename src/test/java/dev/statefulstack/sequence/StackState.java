@@ -47,7 +47,7 @@ record StackState(Installation installation, String name) {
             for (JsonNode template : wanted.at("/spec/volumeClaimTemplates")) {
                 pods(wanted)
                         .flatMap(pod -> claim(pod).stream())
-                        .filter(claim -> !contains(claim.path("spec"), template.path("spec")))
+                        .filter(claim -> !fits(claim, template))
                         .forEach(claim -> differences.add(id(claim) + " differs from its template"));
             }
         }
@@ -60,7 +60,8 @@ record StackState(Installation installation, String name) {
         List<String> left = new ArrayList<>(installation.temporarySettings(name));
         Stream.of("configmap", "secret", "pod", "job", "persistentvolumeclaim")
                 .flatMap(kind -> objects(kind).stream())
-                .filter(object -> name(object).startsWith("statefulstack-")
+                // Kubernetes deletes a Job with a time to live.
+.filter(object -> !object.path("spec").has("ttlSecondsAfterFinished")).filter(object -> name(object).startsWith("statefulstack-")
                         || object.path("metadata").has("deletionTimestamp")
                         || object.at("/metadata/finalizers").toString().contains("statefulstack"))
                 .forEach(object -> left.add(id(object)));
@@ -111,7 +112,13 @@ record StackState(Installation installation, String name) {
                 .toList();
     }
 
-    /** The API server and kubectl add fields. */
+    /** A PVC may be larger, because a revert cannot take back an expansion. */
+private static boolean fits(JsonNode claim, JsonNode template) {
+return claim.at("/spec/storageClassName").equals(template.at("/spec/storageClassName")) && gibibytes(claim) >= gibibytes(template); }
+
+private static int gibibytes(JsonNode claim) { return Integer.parseInt(text(claim, "/spec/resources/requests/storage").replace("Gi", "")); }
+
+/** The API server and kubectl add fields. */
     private static boolean contains(JsonNode live, JsonNode wanted) {
         if (wanted.isArray()) {
             return live.size() == wanted.size()

@@ -30,8 +30,7 @@ import java.util.stream.Collectors;
 
 /** Runs a command line as the CLI does, but with the simulated servers' health and role checks. */
 record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Apply.User {
-    private static final int CACHED_SCRIPTS = 64;
-    private static final Map<List<Declaration>, Snapshot> PARSED = new ConcurrentHashMap<>();
+    
 
     /** Returns the exit code, or throws as the command does. */
     int run(Command command, List<Declaration> script) {
@@ -49,10 +48,10 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Ap
             case "apply" -> {
                 List<SystemComparison> systems = new ArrayList<>(Systems.changes());
                 systems.add(0, new StackSystems(Leaders.SYSTEMS));
-                new Apply(cluster, systems, Servers.DIAGNOSTICS, options, this, out).run(manifests(script), true);
+                new Apply(cluster, systems, Servers.DIAGNOSTICS, options, this, out).run(ParsedManifests.of(script));
             }
             case "secrets" ->
-                new Rotate(manifests(script), Systems.changes(), command.target())
+                new Rotate(ParsedManifests.of(script), Systems.changes(), command.target())
                         .run(cluster, Servers.DIAGNOSTICS, options, false, this, out);
             case "restart" -> RollingRestart.run(cluster, stack(command), Servers.DIAGNOSTICS, options, this, out);
             case "switchover" -> Switchover.run(cluster, stack(command), "", Servers.DIAGNOSTICS, options, this, out);
@@ -102,19 +101,7 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Ap
                 command.stack(), LiveStacks.read(cluster.kube(), Store.NAMESPACE, Leaders.SYSTEMS), Store.NAMESPACE);
     }
 
-    private static Snapshot manifests(List<Declaration> script) {
-        if (PARSED.size() > CACHED_SCRIPTS) {
-            PARSED.clear();
-        }
-        return PARSED.computeIfAbsent(
-                script,
-                stacks -> Snapshot.ofFiles(
-                                "",
-                                Map.of(
-                                        "shop.yaml",
-                                        stacks.stream().map(Declaration::yaml).collect(Collectors.joining("\n---\n"))))
-                        .withWholeStacks());
-    }
+    
 
     @Override
     public boolean approves() {
