@@ -26,8 +26,7 @@ record Advice(Script.Version version, Command command) {
      */
     static Optional<Advice> in(String message, Command same, boolean isRepair) {
         // The user deals with one stack at a time.
-        String text =
-                message.replaceFirst("(?s)(\n *fix: .*?)\n *fix: .*", "$1").replaceAll("\\s+", " ");
+        String text = message.replaceFirst("(?s)(fix: .*?)fix: .*", "$1").replaceAll("\\s+", " ");
         Command apply = same.verb().equals("apply") ? same : Command.parse("apply");
         Matcher flags = FLAGS.matcher(text);
         Matcher command = COMMAND.matcher(text.substring(Math.max(0, text.indexOf("fix: "))));

@@ -61,7 +61,8 @@ record StackState(Installation installation, String name) {
         Stream.of("configmap", "secret", "pod", "job", "persistentvolumeclaim")
                 .flatMap(kind -> objects(kind).stream())
                 // Kubernetes deletes a Job with a time to live.
-.filter(object -> !object.path("spec").has("ttlSecondsAfterFinished")).filter(object -> name(object).startsWith("statefulstack-")
+                .filter(object -> !object.path("spec").has("ttlSecondsAfterFinished"))
+                .filter(object -> name(object).startsWith("statefulstack-")
                         || object.path("metadata").has("deletionTimestamp")
                         || object.at("/metadata/finalizers").toString().contains("statefulstack"))
                 .forEach(object -> left.add(id(object)));
@@ -113,12 +114,17 @@ record StackState(Installation installation, String name) {
     }
 
     /** A PVC may be larger, because a revert cannot take back an expansion. */
-private static boolean fits(JsonNode claim, JsonNode template) {
-return claim.at("/spec/storageClassName").equals(template.at("/spec/storageClassName")) && gibibytes(claim) >= gibibytes(template); }
+    private static boolean fits(JsonNode claim, JsonNode template) {
+        String wanted = text(template, "/spec/storageClassName");
+        return (wanted.isEmpty() || wanted.equals(text(claim, "/spec/storageClassName")))
+                && gibibytes(claim) >= gibibytes(template);
+    }
 
-private static int gibibytes(JsonNode claim) { return Integer.parseInt(text(claim, "/spec/resources/requests/storage").replace("Gi", "")); }
+    private static int gibibytes(JsonNode claim) {
+        return Integer.parseInt(text(claim, "/spec/resources/requests/storage").replace("Gi", ""));
+    }
 
-/** The API server and kubectl add fields. */
+    /** The API server and kubectl add fields. */
     private static boolean contains(JsonNode live, JsonNode wanted) {
         if (wanted.isArray()) {
             return live.size() == wanted.size()

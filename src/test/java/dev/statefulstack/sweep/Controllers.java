@@ -66,7 +66,8 @@ record Controllers(Store store, Servers servers) {
 
     private List<ObjectNode> podsOf(ObjectNode workload) {
         return store.all("pod").stream()
-                .filter(pod -> name(pod).substring(0, name(pod).lastIndexOf('-')).equals(name(workload)))
+                .filter(pod ->
+                        name(pod).substring(0, name(pod).lastIndexOf('-')).equals(name(workload)))
                 .toList();
     }
 

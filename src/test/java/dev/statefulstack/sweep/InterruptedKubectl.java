@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class InterruptedKubectl implements Kube {
     private static final Pattern QUESTION = Pattern.compile(
             "^(health |role$|cat |df )|statefulstack-exit-code|member list|du -sk|netstats$|_cat/|--describe|api-versions"
-+ "|detached poll|nodetool status|cluster_status|SHOW server_version|compactionstats|pg_stat_progress");
+                    + "|detached poll|nodetool status|cluster_status|SHOW server_version|compactionstats|pg_stat_progress");
     private static final Pattern RANDOM = Pattern.compile("(?<=-backup|-test)-[0-9a-z]{8}\\b|-[0-9a-f]{8,}\\b");
     private static final int LONGEST = 90;
 
@@ -58,9 +58,9 @@ final class InterruptedKubectl implements Kube {
     /** Returns one line that is the same in every run; empty unless the call is a write. */
     private static String describe(Arguments call, String input) {
         // Kafka's tools are the arguments of a script.
-int tool = call.command.lastIndexOf(" bash kafka-");
-String command = call.command.substring(Math.max(0, tool));
-if (call.onlyReads()
+        int tool = call.command.lastIndexOf(" bash kafka-");
+        String command = call.command.substring(Math.max(0, tool));
+        if (call.onlyReads()
                 || call.verb.matches("wait|status|auth")
                 || QUESTION.matcher(command).find()
                 || HealthyAnswers.to(call.command) != null) {

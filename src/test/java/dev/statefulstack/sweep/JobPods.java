@@ -1,7 +1,7 @@
 package dev.statefulstack.sweep;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The pods of completed Jobs. Only the comparison with the declarations reads them, so the store does not keep them. */

@@ -1,6 +1,7 @@
 package dev.statefulstack.sweep;
 
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
@@ -115,6 +116,16 @@ final class Leaders {
         @Override
         public Action rebalance(List<Workload> sets, List<String> leaving, Map<String, Integer> factors) {
             return real.rebalance(sets, leaving, factors);
+        }
+
+        @Override
+        public void abandon(List<Workload> sets, Console console) {
+            real.abandon(sets, console);
+        }
+
+        @Override
+        public boolean servesClients(Workload set) {
+            return real.servesClients(set);
         }
 
         @Override

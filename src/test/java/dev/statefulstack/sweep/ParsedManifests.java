@@ -1,12 +1,12 @@
 package dev.statefulstack.sweep;
 
 import dev.statefulstack.change.Snapshot;
-import java.util.regex.Pattern;
 import dev.statefulstack.internal.model.manifest.Document;
-import java.util.Map;
-import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.statefulstack.sequence.Declaration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * The manifests of a sequence's script, parsed once for each stack. Shell and Python files in ConfigMaps are reduced to a hash: no
@@ -14,21 +14,31 @@ import dev.statefulstack.sequence.Declaration;
  */
 final class ParsedManifests {
     private static final int CAPACITY = 300;
-    private static final Pattern PROGRAM = Pattern.compile("(?m)^(  [\\w-]+\\.(?:sh|py|escript): )\\|.*\\n(?:    .*\\n|\\n)++");
+    private static final Pattern PROGRAM =
+            Pattern.compile("(?m)^(  [\\w-]+\\.(?:sh|py|escript): )\\|.*\\n(?:    .*\\n|\\n)++");
     private static final Map<Declaration, List<Document>> PARSED = new ConcurrentHashMap<>();
 
     private ParsedManifests() {}
 
     static String yaml(Declaration stack) {
-        return PROGRAM.matcher(stack.yaml()).replaceAll(file -> "$1'# " + file.group().hashCode() + "'\n");
+        return PROGRAM.matcher(stack.yaml())
+                .replaceAll(file -> "$1'# " + file.group().hashCode() + "'\n");
     }
 
     static Snapshot of(List<Declaration> script) {
         if (PARSED.size() > CAPACITY) {
             PARSED.clear();
         }
-        return Snapshot.of("", script.stream()
-                .flatMap(stack -> PARSED.computeIfAbsent(stack, each -> Snapshot.ofText(each.name() + ".yaml", yaml(each)).documents()).stream())
-                .toList()).withWholeStacks();
+        return Snapshot.of(
+                        "",
+                        script.stream()
+                                .flatMap(stack -> PARSED
+                                        .computeIfAbsent(
+                                                stack,
+                                                each -> Snapshot.ofText(each.name() + ".yaml", yaml(each))
+                                                        .documents())
+                                        .stream())
+                                .toList())
+                .withWholeStacks();
     }
 }

@@ -1,6 +1,5 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
@@ -25,12 +24,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /** Runs a command line as the CLI does, but with the simulated servers' health and role checks. */
 record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Apply.User {
-    
 
     /** Returns the exit code, or throws as the command does. */
     int run(Command command, List<Declaration> script) {
@@ -100,8 +96,6 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Ap
         return LiveStacks.named(
                 command.stack(), LiveStacks.read(cluster.kube(), Store.NAMESPACE, Leaders.SYSTEMS), Store.NAMESPACE);
     }
-
-    
 
     @Override
     public boolean approves() {

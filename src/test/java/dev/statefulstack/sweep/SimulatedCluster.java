@@ -2,12 +2,12 @@ package dev.statefulstack.sweep;
 
 import static dev.statefulstack.sweep.Store.text;
 
-import java.util.stream.Collectors;
-import java.util.ArrayList;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -95,7 +95,8 @@ final class SimulatedCluster implements Kube, Timer {
         List<String> keys = input.isEmpty()
                 ? call.keys(store)
                 : Store.parse(input).stream().map(Store::key).toList();
-        List<ObjectNode> found = new ArrayList<>(); for (String key : keys) {
+        List<ObjectNode> found = new ArrayList<>();
+        for (String key : keys) {
             ObjectNode object = store.objects.get(key);
             if (object != null) {
                 found.add(object);
@@ -104,7 +105,12 @@ final class SimulatedCluster implements Kube, Timer {
             }
         }
         String format = call.option("-o");
-return ok(format.equals("yaml") ? Wire.list(found) : found.stream().map(object -> printed(object, format) + "\n").collect(Collectors.joining()));
+        return ok(
+                format.equals("yaml")
+                        ? Wire.list(found)
+                        : found.stream()
+                                .map(object -> printed(object, format) + "\n")
+                                .collect(Collectors.joining()));
     }
 
     private static String printed(ObjectNode object, String format) {

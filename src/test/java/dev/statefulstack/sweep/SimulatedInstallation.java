@@ -61,7 +61,8 @@ final class SimulatedInstallation implements Installation {
 
     /** A stopped stack has run before, so it has volumes. */
     private static Store install(Declaration stack) {
-        Procedure procedure = Procedure.apply("", ParsedManifests.yaml(stack.with("stopped", "no")), ParsedManifests.yaml(stack));
+        Procedure procedure =
+                Procedure.apply("", ParsedManifests.yaml(stack.with("stopped", "no")), ParsedManifests.yaml(stack));
         SimulatedCluster cluster = procedure.start();
         if (stack.isStopped() && !procedure.run(cluster, cluster).isSuccess()) {
             throw new AssertionError(stack + " cannot be installed");
