@@ -62,7 +62,7 @@ public final class Etcd {
             .relocation(set -> Relocation.withNewVolumes(
                     Relocation.restore(set, "restore a fresh snapshot on each member with etcdutl snapshot restore"),
                     "they store the old peer URLs, so the members would not find each other"))
-            .upgrading(SNAPSHOT, "")
+            .upgrading(set -> Remedy.steps().before(Remedy.MANUAL_BACKUP, SNAPSHOT, List.of()))
             .downgrading(Etcd::downgrade)
             .health(EtcdHealth::serves)
             .administration(new EtcdAdministration())
