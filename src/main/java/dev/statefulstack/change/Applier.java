@@ -18,10 +18,7 @@ import java.util.List;
 public record Applier(Tool tool, boolean prunes) {
     public enum Tool {
         KUBECTL("kubectl", "", ""),
-        ARGOCD(
-                "Argo CD",
-                "argocd app set APPLICATION --sync-policy none",
-                "argocd app set APPLICATION --sync-policy automated"),
+        ARGOCD("Argo CD", switchOfArgoCd("false"), switchOfArgoCd("null")),
         FLUX("Flux", "flux suspend kustomization KUSTOMIZATION", "flux resume kustomization KUSTOMIZATION");
 
         private final String title;
@@ -32,6 +29,12 @@ public record Applier(Tool tool, boolean prunes) {
             this.title = title;
             this.pause = pause;
             this.resume = goOn;
+        }
+
+        /** Returns the command for the field that {@code apply} sets too. It keeps the options of the sync policy. */
+        private static String switchOfArgoCd(String value) {
+            return "kubectl -n argocd patch application APPLICATION --type=merge -p '{\"spec\":{\"syncPolicy\":{\"automated\":{\"enabled\":"
+                    + value + "}}}}'";
         }
 
         @Override
@@ -102,17 +105,12 @@ public record Applier(Tool tool, boolean prunes) {
         all.add(new Step(
                 "suspend-gitops",
                 "Pause " + tool + ": it would apply everything at once, or undo some of these steps."
-                        + " statefulstack apply does this for you, and runs the steps.",
+                        + " statefulstack apply does this for you, and runs the steps."
+                        + (tool == Tool.ARGOCD ? " The command is for automated sync in Argo CD 3.1 or later." : ""),
                 List.of(Actions.manual(tool.pause))));
         all.add(new Step("merge", "Merge the change, and check out the merged branch.", List.of()));
         all.addAll(steps);
-        all.add(new Step(
-                "resume-gitops",
-                "Resume " + tool
-                        + (tool == Tool.ARGOCD
-                                ? ", with the options that the application had, such as --self-heal and --auto-prune."
-                                : "."),
-                List.of(Actions.manual(tool.resume))));
+        all.add(new Step("resume-gitops", "Resume " + tool + ".", List.of(Actions.manual(tool.resume))));
         return all;
     }
 

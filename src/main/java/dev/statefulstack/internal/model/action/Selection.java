@@ -37,12 +37,12 @@ public record Selection(List<ResourceType> types, List<String> names, String sel
 
     /** Returns the arguments of {@code kubectl get} that read them. */
     public List<String> query() {
-        return Actions.concat(List.of(type()), names.isEmpty() ? List.of("--selector=" + selector) : names);
+        return names.isEmpty() ? List.of(type(), "--selector=" + selector) : paths();
     }
 
     /** Returns {@code pod a b}, or {@code pod -l app=a}. */
     List<String> words() {
-        return names.isEmpty() ? List.of(type(), "-l", selector) : query();
+        return names.isEmpty() ? List.of(type(), "-l", selector) : Actions.concat(List.of(type()), names);
     }
 
     /** Returns {@code pod/a pod/b}. */

@@ -169,7 +169,11 @@ public sealed interface Write extends Operation.Call {
         @Override
         public List<String> arguments() {
             List<String> flags = isKeptByFlux ? List.of("--overwrite", Actions.FLUX_KEEPS) : List.of("--overwrite");
-            return concat(List.of("annotate"), objects.query(), flags, pairs(annotations));
+            return concat(
+                    List.of("annotate"),
+                    objects.names().isEmpty() ? objects.query() : objects.words(),
+                    flags,
+                    pairs(annotations));
         }
 
         @Override
@@ -180,11 +184,11 @@ public sealed interface Write extends Operation.Call {
         }
     }
 
-    /** Begins a rolling restart. */
+    /** Begins a rolling restart. Under any other field manager, Flux would undo it with a second one. */
     record RolloutRestart(Selection objects) implements Write {
         @Override
         public List<String> arguments() {
-            return concat(List.of("rollout", "restart"), objects.paths());
+            return concat(List.of("rollout", "restart"), objects.paths(), List.of(Actions.FLUX_KEEPS));
         }
 
         @Override

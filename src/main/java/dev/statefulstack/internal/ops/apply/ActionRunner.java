@@ -181,13 +181,12 @@ final class ActionRunner {
         waiter.until(timeout, List.of(action.namespace()), condition);
     }
 
-    /** An interrupted run may have deleted the object already, and a resumed Flux would undo a restart with another one. */
+    /** An interrupted run may have deleted the object already. */
     private static List<String> completed(Write write) {
         if (write instanceof Write.Deletion) {
             return Actions.concat(write.arguments(), List.of("--ignore-not-found"));
         }
-        return Actions.concat(
-                write.arguments(), write instanceof Write.RolloutRestart ? List.of(Actions.FLUX_KEEPS) : List.of());
+        return write.arguments();
     }
 
     private List<Document> read(Action action, Operation.Call call) {
