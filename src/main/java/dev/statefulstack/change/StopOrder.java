@@ -4,15 +4,16 @@ import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -33,11 +34,10 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
     }
 
     private static List<Remedy> remedyOf(String rule, List<StatefulSetPair> sets, Verdicts verdicts) {
+        Set<String> keys = sets.stream().map(set -> set.pair().document().key()).collect(Collectors.toSet());
         return verdicts.all().stream()
                 .filter(verdict -> verdict.id().equals(rule)
-                        && sets.stream()
-                                .anyMatch(
-                                        set -> set.pair().equals(verdict.spot().object())))
+                        && keys.contains(verdict.spot().object().document().key()))
                 .limit(1)
                 .map(Verdict::remedy)
                 .toList();
@@ -68,10 +68,12 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
                 stopDeployments(deployments));
         List<Action> preparation = new ArrayList<>();
         TreeMap<Integer, List<StatefulSetPair>> turns = new TreeMap<>();
+        Map<String, List<String>> clients = clientsAmong(stacks);
+        Map<String, Integer> levels = new HashMap<>();
         for (StatefulSetPair set : sets) {
             Shutdown shutdown = shutdown(set.before());
             preparation.addAll(shutdown.preparation());
-            int turn = 2 * clientLevels(stack(set), sets, new HashSet<>()) + (shutdown.isEarly() ? 0 : 1);
+            int turn = 2 * clientLevels(stack(set), clients, levels) + (shutdown.isEarly() ? 0 : 1);
             turns.computeIfAbsent(turn, key -> new ArrayList<>()).add(set);
         }
         remedy.justBefore("prepare-stop", "Prepare the servers for the stop.", preparation);
@@ -110,32 +112,30 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
     }
 
     /** Returns the length of the longest chain of stacks that lead to this one as clients, such as 1 for the etcd of a PostgreSQL. */
-    private int clientLevels(String stack, List<StatefulSetPair> sets, Set<String> chain) {
-        chain.add(stack);
-        Pattern addresses = addresses(stack);
-        int levels = 0;
-        for (StatefulSetPair other : sets) {
-            if (!chain.contains(stack(other)) && mentions(stack(other), addresses)) {
-                levels = Math.max(levels, 1 + clientLevels(stack(other), sets, chain));
-            }
+    private static int clientLevels(String stack, Map<String, List<String>> clients, Map<String, Integer> known) {
+        // A chain ends where it returns to a stack that is still being counted.
+        Integer counted = known.putIfAbsent(stack, -1);
+        if (counted != null) {
+            return counted;
         }
-        chain.remove(stack);
+        int levels = 0;
+        for (String client : clients.getOrDefault(stack, List.of())) {
+            levels = Math.max(levels, 1 + clientLevels(client, clients, known));
+        }
+        known.put(stack, levels);
         return levels;
     }
 
-    private boolean mentions(String stack, Pattern addresses) {
-        return versions.before().all().stream()
-                .anyMatch(each -> each.kind().matches("StatefulSet|ConfigMap")
-                        && each.stackId().equals(stack)
-                        && Nodes.count(each.root(), addresses) > 0);
-    }
-
-    /** Matches the DNS names of the stack's Services, and nothing if it has none. */
-    private Pattern addresses(String stack) {
-        return Pattern.compile(versions.before().all().stream()
-                .filter(each -> each.kind().equals("Service") && each.stackId().equals(stack))
-                .map(service -> "|" + Pattern.quote(service.name() + "." + service.namespace() + ".svc"))
-                .collect(Collectors.joining("", "(?<![\\w-])(?:(?!)", ")")));
+    /** Returns the clients of each stack. Two that name each other are peers, and stop together. */
+    private Map<String, List<String>> clientsAmong(Set<String> stacks) {
+        StackDependencies dependencies = StackDependencies.of(versions.before().all());
+        Map<String, List<String>> clients = new HashMap<>();
+        for (String client : new TreeSet<>(stacks)) {
+            dependencies.needs(client).stream()
+                    .filter(server -> !dependencies.needs(server).contains(client))
+                    .forEach(server -> Groups.add(clients, server, client));
+        }
+        return clients;
     }
 
     /**

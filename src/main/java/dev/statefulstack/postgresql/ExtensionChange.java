@@ -26,7 +26,7 @@ final class ExtensionChange {
 
     static void check(StatefulSetPair set, Versions versions, Verdicts verdicts) {
         Documents after = versions.after();
-        MapNode file = Patroni.file(set.after(), after.configMapsOf(set.after()));
+        MapNode file = Patroni.file(set.after(), after);
         if (file == null) {
             return;
         }

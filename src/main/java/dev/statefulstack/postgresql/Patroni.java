@@ -6,6 +6,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -141,6 +142,12 @@ public final class Patroni {
             }
         }
         return null;
+    }
+
+    /** The same, by the index of one version. */
+    static @Nullable MapNode file(Workload set, Documents manifests) {
+        List<Document> mounted = manifests.configMapsOf(set);
+        return file(set, mounted.isEmpty() ? manifests.in(set.namespace()) : mounted);
     }
 
     /** With the leader lock in etcd, no pod has a role label, so no Service leads to the primary. */

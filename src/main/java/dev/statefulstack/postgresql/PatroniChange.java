@@ -122,9 +122,8 @@ final class PatroniChange {
         } else {
             etcd(now);
         }
-        MapNode was =
-                Patroni.file(set.before(), versions.before().in(set.before().namespace()));
-        MapNode is = Patroni.file(set.after(), versions.after().in(set.after().namespace()));
+        MapNode was = Patroni.file(set.before(), versions.before());
+        MapNode is = Patroni.file(set.after(), versions.after());
         if (was != null && is != null) {
             databases(Nodes.strings(was, "databases"), Nodes.strings(is, "databases"), now);
             limits(was, is, now);
@@ -235,10 +234,7 @@ final class PatroniChange {
         if (address.length < 2) {
             return;
         }
-        for (Workload old : Workload.statefulSetsIn(versions.before().in(address[1]))) {
-            if (!old.name().equals(address[0])) {
-                continue;
-            }
+        for (Workload old : Workload.statefulSetsIn(versions.before().named(address[1], address[0]))) {
             List<Workload> now = Workload.in(versions.after().same(old.document()));
             if (now.isEmpty()) {
                 add(
