@@ -2,6 +2,7 @@ package dev.statefulstack.cassandra;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Exclusion;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Relocation;
@@ -26,10 +27,10 @@ import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -137,14 +138,7 @@ public final class CassandraChange implements SystemComparison {
 
     @Override
     public ScaleContract scaling(StatefulSetPair set, Versions versions) {
-        Version was = version(Objects.requireNonNull(node(set.before().document())));
-        Version is = version(Objects.requireNonNull(node(set.after().document())));
-        if (was != null && is != null && was.major() != is.major()) {
-            return ScaleContract.impossible(
-                    MIXED,
-                    "and Cassandra " + was + " -> " + is,
-                    "apply two changes: first upgrade; when every node runs " + is + ", scale the cluster");
-        }
+
         List<Action> commands = new ArrayList<>();
         if (set.after().replicas() > set.before().replicas()) {
             for (String pod : set.before().pods()) {
@@ -165,6 +159,8 @@ public final class CassandraChange implements SystemComparison {
         }
         set.removedPods().forEach(pod -> commands.add(decommission(set, pod).pointOfNoReturn()));
         Remedy remedy = Remedy.steps()
+                .excluding(new Exclusion(
+                        ProcedureKind.VOLUME_MOVE, "no node can be rebuilt for three days after one has left the ring"))
                 .before(
                         "decommission",
                         "Decommission each removed node, which streams its data to the others. This can take hours.",
@@ -177,7 +173,8 @@ public final class CassandraChange implements SystemComparison {
                 Effect.AT_RISK,
                 DOWN,
                 "no keyspace's replication factor in this datacenter may exceed the number of remaining nodes",
-                remedy.withoutVolumes(set)
+                remedy.leavingUnready(set)
+                        .withoutVolumes(set)
                         .applyRequires(haveLeft(set))
                         .deletionRequires(normalRing(set, set.before().firstPod())));
     }
@@ -213,7 +210,7 @@ public final class CassandraChange implements SystemComparison {
     @Override
     public void check(Versions versions, Verdicts verdicts) {
         CassandraLogins.KEYSPACES.check(versions, verdicts);
-        boolean exists = !Node.in(versions.before().all()).isEmpty();
+        Set<String> joining = joining(versions);
         TreeSet<String> told = new TreeSet<>();
         for (StatefulSetPair set : versions.sets()) {
             Node before = node(set.before().document());
@@ -222,9 +219,7 @@ public final class CassandraChange implements SystemComparison {
                 fixed(set, before, after, verdicts);
                 image(set, before, after, verdicts);
                 AccessChange.check(set, before, after, verdicts);
-                if (exists) {
-                    seeds(set, before, after, versions, told, verdicts);
-                }
+                seeds(set, before, after, joining, told, verdicts);
             }
         }
         replaced(versions, verdicts);
@@ -304,26 +299,31 @@ public final class CassandraChange implements SystemComparison {
         }
     }
 
+    /** Returns the pods that are new in their ring, as {@code namespace/name}. */
+    private static Set<String> joining(Versions versions) {
+        Set<String> pods = new HashSet<>();
+        Node.in(versions.after().all())
+                .forEach(node -> pods.addAll(podsOf(node.set(), node.set().namespace())));
+        Node.in(versions.before().all())
+                .forEach(node -> podsOf(node.set(), node.set().namespace()).forEach(pods::remove));
+        for (StatefulSetPair set : versions.sets()) {
+            // Stopped nodes are still in the ring, and only one version may name the namespace.
+            podsOf(set.starts() ? set.after() : set.before(), set.after().namespace())
+                    .forEach(pods::remove);
+        }
+        return pods;
+    }
+
+    private static List<String> podsOf(Workload set, String namespace) {
+        return set.pods().stream().map(pod -> namespace + "/" + pod).toList();
+    }
+
     private static void seeds(
-            StatefulSetPair set, Node before, Node after, Versions versions, Set<String> told, Verdicts verdicts) {
-        TreeSet<String> running = new TreeSet<>();
-        for (Node node : Node.in(versions.before().in(set.before().namespace()))) {
-            running.addAll(node.set().pods());
-        }
-        for (StatefulSetPair other : versions.sets()) {
-            // Stopped nodes are still in the ring.
-            if (other.starts() && other.after().namespace().equals(set.after().namespace())) {
-                running.addAll(other.after().pods());
-            }
-        }
-        TreeSet<String> coming = new TreeSet<>();
-        for (Node node : Node.in(versions.after().in(set.after().namespace()))) {
-            coming.addAll(node.set().pods());
-        }
+            StatefulSetPair set, Node before, Node after, Set<String> joining, Set<String> told, Verdicts verdicts) {
         List<String> fresh = new ArrayList<>();
         for (Seed seed : Seed.list(after.env(CassandraConfig.SEEDS))) {
             String pod = seed.labels()[0];
-            if (coming.contains(pod) && !running.contains(pod)) {
+            if (joining.contains(set.after().namespace() + "/" + pod)) {
                 fresh.add(pod);
             }
         }
@@ -358,10 +358,17 @@ public final class CassandraChange implements SystemComparison {
         }
         Remedy remedy = Remedy.steps()
                 .partOf(ProcedureKind.UPGRADE)
+                .excluding(
+                        new Exclusion(ProcedureKind.VOLUME_MOVE, "the move would delete the snapshots for a rollback"))
                 .before(
                         "snapshot",
                         "Take snapshots. They are the only way to roll back from Cassandra " + is + ".",
                         snapshots);
+        if (is.major() > was.major()) {
+            String why = "Cassandra " + was + " and " + is + " would stream data to each other";
+            remedy.excluding(new Exclusion(ProcedureKind.SCALE_UP, MIXED, why))
+                    .excluding(new Exclusion(ProcedureKind.SCALE_DOWN, MIXED, why));
+        }
         // The 5.0 image keeps the SSTable format of 4.x, through storage_compatibility_mode.
         if (is.major() > was.major() && is.major() != FIRST_WITH_MODE.major()) {
             remedy.after(

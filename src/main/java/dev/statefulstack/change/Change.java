@@ -144,6 +144,7 @@ public final class Change {
         SimultaneousRollouts.check(versions, rolling, systems, verdicts);
         BackupChange.check(versions, before.isComplete(), verdicts);
         StopAndStart.checkOtherChanges(versions, verdicts);
+        Combinations.check(verdicts);
         new StopOrder(versions, systems).addTo(verdicts);
         CertificateChange.check(versions, systems, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
@@ -248,6 +249,7 @@ public final class Change {
                 UnknownSystem.class,
                 ScaleChange.class,
                 StopAndStart.class,
+                Combinations.class,
                 RenamedStatefulSet.class,
                 ServiceChange.class,
                 ConfigChange.class,

@@ -2,7 +2,10 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
 
-/** A change of one stack that takes ordered steps. Any other change is plain: Kubernetes rolls it out by itself. */
+/**
+ * A change of one stack that takes ordered steps. Any other change is plain: Kubernetes rolls it out by itself. Of two that cannot be
+ * combined, the user applies the earlier constant first.
+ */
 @Internal
 public enum ProcedureKind {
     START("the start"),

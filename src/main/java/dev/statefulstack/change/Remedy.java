@@ -55,6 +55,7 @@ public final class Remedy {
     private final Map<Applier.Tool, String> fixes = new EnumMap<>(Applier.Tool.class);
     private Applier.@Nullable Tool preventedBy;
     private @Nullable ProcedureKind procedure;
+    private final List<Exclusion> exclusions = new ArrayList<>();
     private boolean deletesData;
     private boolean deletesObject;
     private boolean keepsRisk;
@@ -79,6 +80,27 @@ public final class Remedy {
     public Remedy partOf(ProcedureKind kind) {
         procedure = kind;
         return this;
+    }
+
+    /** Refuses a change that also has the other procedure for this stack. */
+    public Remedy excluding(Exclusion exclusion) {
+        exclusions.add(exclusion);
+        return this;
+    }
+
+    /** Declares that the removed members are no longer ready once they have left, before the manifests delete their pods. */
+    public Remedy leavingUnready(StatefulSetPair set) {
+        boolean awaitsAll = set.before().isInPhase()
+                && set.after().document().secureState()
+                        == set.before().document().secureState().next();
+        return awaitsAll
+                ? excluding(
+                        new Exclusion(ProcedureKind.SECURE_PHASE, "the phase would wait for a member that has left"))
+                : this;
+    }
+
+    List<Exclusion> exclusions() {
+        return exclusions;
     }
 
     Optional<ProcedureKind> procedure() {

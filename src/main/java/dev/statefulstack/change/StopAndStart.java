@@ -5,7 +5,6 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
@@ -294,17 +293,14 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
         return steps.stream().flatMap(step -> step.actions().stream()).anyMatch(this::needsServers);
     }
 
-    /** Whether it runs in one of the pods, or needs a Job of the stack that cannot complete without them. */
+    /** Whether it runs in one of the pods, or starts a Job of the stack, such as a backup. */
     private boolean needsServers(Action action) {
         Operation operation = action.operation();
         Document target = action.target();
         if (target == null) {
             return false;
         }
-        boolean needsJob = operation instanceof Write.CreateJob
-                || (operation instanceof Wait.JobComplete
-                        && Nodes.text(target.root(), "spec", "suspend").equals("true"));
-        return needsJob
+        return operation instanceof Write.CreateJob
                 ? target.stackId().equals(set.after().document().stackId())
                 : is(target) && operation instanceof Operation.InPod;
     }

@@ -93,6 +93,12 @@ public final class Versions {
         return setsByStack.getOrDefault(stack, List.of());
     }
 
+    /** Whether the members of this StatefulSet of the new version are rebuilt on new volumes. */
+    public boolean movesVolumes(Workload set) {
+        return setsOf(set.document().stackId()).stream()
+                .anyMatch(each -> each.after().name().equals(set.name()) && StorageChange.moves(each, this));
+    }
+
     /** The object in both versions, by either of its documents. */
     Pair pairOf(Document document) {
         Pair pair = byKey.get(document.key());

@@ -199,6 +199,7 @@ public final class Etcd {
                         "remove-member",
                         "Remove " + removed + " from the cluster with etcdctl member remove.",
                         List.of(removal))
+                .leavingUnready(set)
                 .withoutVolumes(set)
                 .applyRequires(Preconditions.beforeStop(set.before(), set.removedPods(), isNoMember))
                 .deletionRequires(Preconditions.ofServers(set.before(), isNoMember));

@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Exclusion;
 import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
@@ -39,6 +40,12 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
                     ? "keep the factor of " + name + ", or also lower its " + TopicKeys.MIN_IN_SYNC + " of " + minInSync
                             + " with .topicConfig"
                     : "";
+        }
+
+        /** Whether the lowered factor leaves no replica that a rebuild could take away. */
+        boolean losesSpareReplica() {
+            int needed = Names.isDecimal(minInSync, 9) ? Integer.parseInt(minInSync) : 1;
+            return Integer.parseInt(after) <= needed && Integer.parseInt(before) > needed;
         }
 
         @Override
@@ -97,6 +104,14 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
         former.forEach(each -> leaving.addAll(each.set().pods()));
         brokers.forEach(each -> leaving.removeAll(each.set().pods()));
         Remedy remedy = Remedy.steps().partOf(ProcedureKind.REPLICATION_FACTOR);
+        // Dedicated controllers can move, because they have no partitions.
+        if (brokers.stream().anyMatch(each -> versions.movesVolumes(each.set()))) {
+            topics.stream()
+                    .filter(Topic::losesSpareReplica)
+                    .forEach(topic -> remedy.excluding(new Exclusion(
+                            ProcedureKind.VOLUME_MOVE,
+                            "the topic " + topic.name() + " would reject writes while a broker is rebuilt")));
+        }
         if (!early.isEmpty()) {
             remedy.before(
                     "add-replicas",

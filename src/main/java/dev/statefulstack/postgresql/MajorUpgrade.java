@@ -1,6 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Exclusion;
 import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
@@ -133,6 +134,9 @@ final class MajorUpgrade {
     private Remedy steps() {
         Remedy remedy = Remedy.steps()
                 .partOf(ProcedureKind.UPGRADE)
+                .excluding(new Exclusion(
+                        ProcedureKind.BACKUP_LOCATION,
+                        "the backup that replaces the last old volume could be split between both locations"))
                 .first(
                         "upgrade-rehearse",
                         "Rehearse the upgrade of " + name + " on a copy of its schema.",

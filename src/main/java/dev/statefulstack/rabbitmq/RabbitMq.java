@@ -205,6 +205,7 @@ public final class RabbitMq {
                                                 + " rabbitmq-streams delete_replica STREAM NODE."
                                         : ""),
                         commands)
+                .leavingUnready(set)
                 .withoutVolumes(set)
                 .applyRequires(Preconditions.beforeStop(set.before(), removed, haveLeft))
                 .deletionRequires(Preconditions.ofServers(set.before(), haveLeft));
