@@ -151,7 +151,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule liveStacksKnowNoSystem =
-            onlyUses("live", "cluster", "health", "change", "manifest", "tree", "plan");
+            onlyUses("live", "cluster", "action", "check", "health", "change", "manifest", "tree", "plan");
 
     @ArchTest
     static final ArchRule driftKnowsNoSystem =

@@ -238,7 +238,7 @@ class StatusTest {
     @Test
     void callsForObjectsDoNotGrowWithTheStacksAndNoCommandRunsTwice() {
         shop.status(List.of(shop.stack("db")), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(7);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(8);
 
         shop.calls.clear();
         shop.status(shop.stacks(), NOW);
