@@ -76,7 +76,7 @@ class BackupCompatibilityNodesTest {
     private static void aKilledListLeavesNothing(BackupRun run) {
         String copies = "kubectl -n production get configmaps -o name | grep -E 'etcd-backup-[0-9a-z]{8}$'";
         String name = run.scenario
-                .type(Processes.JAVA + "dev.statefulstack.Main backups manifests.yaml >/dev/null 2>&1 &\nuntil "
+                .type(NamespaceAdmin.JAVA + "dev.statefulstack.Main backups manifests.yaml >/dev/null 2>&1 &\nuntil "
                         + copies + "; do kill -0 $!; done\nkill -KILL $!")
                 .strip();
         run.scenario.type("kubectl -n production delete " + name.replace("configmap/", "job/"));

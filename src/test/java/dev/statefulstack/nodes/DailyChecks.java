@@ -298,7 +298,7 @@ final class DailyChecks {
             assertThat(refused.exitCode()).isEqualTo(2);
             return;
         }
-        String printed = type(HANDSHAKE + FORWARD.formatted(Processes.JAVA, stack + target(), typed.forwarded()));
+        String printed = type(HANDSHAKE + FORWARD.formatted(NamespaceAdmin.JAVA, stack + target(), typed.forwarded()));
         System.out.println("port-forward\n" + printed);
         assertThat(printed).contains(typed.connected());
         if (system.matches("postgresql|valkey")) {

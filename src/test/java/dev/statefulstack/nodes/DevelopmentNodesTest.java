@@ -30,7 +30,7 @@ class DevelopmentNodesTest {
     void theTutorialWorksAndFiveSmallServersBecomeReady() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "postgresql", "valkey", "rabbitmq", "elasticsearch")) {
             try {
-                followTutorial(scenario);
+                scenario.asClusterAdmin(() -> followTutorial(scenario));
             } finally {
                 scenario.run("kubectl delete namespace dev --wait=false");
             }
@@ -55,7 +55,8 @@ class DevelopmentNodesTest {
         try (BackupRun run = new BackupRun("postgresql")) {
             try {
                 String script = Pages.fenced(PAGE, "java title=\"shop.jsh\"");
-                applyShop(run.scenario, script);
+                run.scenario.asClusterAdmin(() -> applyShop(run.scenario, script));
+run.scenario.type(NamespaceAdmin.BIND.replace(Namespace.NAME, "shop"));
                 for (String statement : List.of("INSERT", "SELECT", "DELETE")) {
                     assertThat(run.scenario
                                     .run("exec 2>&1\n" + Pages.block(PAGE, statement))

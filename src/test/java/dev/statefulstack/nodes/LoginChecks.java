@@ -131,7 +131,7 @@ final class LoginChecks {
         assertThat(refused.exitCode()).isPositive();
         if (!typed.forwarded().isEmpty()) {
             assertPrints(
-                    terminal.apply(prelude + DailyChecks.FORWARD.formatted(Processes.JAVA, target, typed.forwarded())),
+                    terminal.apply(prelude + DailyChecks.FORWARD.formatted(NamespaceAdmin.JAVA, target, typed.forwarded())),
                     typed.connected());
         }
         String secret = "kubectl -n " + namespace + " get secret " + stack

@@ -39,7 +39,7 @@ final class Namespace {
     private Namespace() {}
 
     static String create() {
-        return GivenCluster.isUsed() ? CREATE_LABELED : CREATE;
+        return (GivenCluster.isUsed() ? CREATE_LABELED : CREATE) + NamespaceAdmin.BIND;
     }
 
     static String delete() {

@@ -33,7 +33,8 @@ public final class RealNodes {
     private final Path folder;
     private final @Nullable GivenCluster given = GivenCluster.fromProperty().orElse(null);
     private String clientNode = "node-0";
-    private @Nullable Process holder;
+    private String namespaceAdmin = "";
+private @Nullable Process holder;
 
     /** @param name of its folder in {@code target} */
     RealNodes(String name) {
@@ -46,7 +47,7 @@ public final class RealNodes {
             RealNodes nodes =
                     new RealNodes("nodes-given-" + ProcessHandle.current().pid());
             nodes.connect();
-            running = nodes;
+            running = nodes.withNamespaceAdmin();
         }
         if (running == null) {
             RealNodes nodes = new RealNodes("nodes");
@@ -54,7 +55,7 @@ public final class RealNodes {
                 nodes = new RealNodes("nodes-" + ProcessHandle.current().pid() + "-" + family);
                 nodes.start();
             }
-            running = nodes;
+            running = nodes.withNamespaceAdmin();
         }
         return running;
     }
@@ -71,7 +72,13 @@ public final class RealNodes {
         family = wanted;
     }
 
-    private void connect() {
+    private RealNodes withNamespaceAdmin() {
+Result config = run("kubectl config view --minify --flatten -o json");
+assertThat(config.exitCode()).as(config.err()).isZero();
+namespaceAdmin = NamespaceAdmin.kubeconfig(folder, config.out()).toString();
+return this; }
+
+private void connect() {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
@@ -172,7 +179,7 @@ public final class RealNodes {
     }
 
     Result run(String commands, Duration limit) {
-        return call(command("bash", "-e", "-o", "pipefail", "-c", Processes.COMMAND + commands), limit);
+        return call(command("bash", "-e", "-o", "pipefail", "-c", NamespaceAdmin.COMMAND + commands), limit);
     }
 
     /** Runs a program outside the cluster, where it can download, and returns its output. */
@@ -189,15 +196,12 @@ public final class RealNodes {
 
     /** A program whose {@code kubectl} reaches the cluster. */
     ProcessBuilder command(String... words) {
-        if (given == null) {
-            ProcessBuilder builder = script("run");
-            builder.command().addAll(List.of(words));
-            return builder;
-        }
-        return withoutJavaOptions(given.command(folder, new ArrayList<>(List.of(words))));
-    }
+        ProcessBuilder builder = given == null ? script("run") : withoutJavaOptions(given.command(folder, new ArrayList<>()));
+builder.command().addAll(List.of(words));
+builder.environment().put(NamespaceAdmin.VARIABLE, namespaceAdmin);
+return builder; }
 
-    private ProcessBuilder script(String... arguments) {
+private ProcessBuilder script(String... arguments) {
         List<String> command = new ArrayList<>(List.of("bash", "src/nodes/cluster.sh"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);

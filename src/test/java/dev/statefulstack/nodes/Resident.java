@@ -20,7 +20,7 @@ final class Resident {
     /** @param folder where it finds files */
     Resident(RealNodes cluster, Path folder) throws IOException {
         ProcessBuilder java = cluster.command(
-                "bash", "-c", "cd \"$0\" && exec " + Processes.JAVA + Resident.class.getName(), folder.toString());
+                "bash", "-c", "cd \"$0\" && exec " + NamespaceAdmin.JAVA + Resident.class.getName(), folder.toString());
         client = new Client(
                 java.redirectError(folder.resolve("commands.log").toFile()).start());
     }

@@ -333,7 +333,14 @@ public final class Scenario implements AutoCloseable {
         prelude = "PASSWORD=" + password + "; exec <<<$PASSWORD\n";
     }
 
-    private void follow(String what, String versions, String withWords, Runnable first) {
+    /** Runs statefulstack as the cluster's administrator meanwhile, for pages in which it creates the namespace. */
+void asClusterAdmin(Runnable action) {
+String before = prelude;
+prelude += NamespaceAdmin.AS_CLUSTER_ADMIN;
+try { action.run(); } finally { prelude = before; }
+}
+
+private void follow(String what, String versions, String withWords, Runnable first) {
         stage(what, () -> {
             first.run();
             steps(versions, withWords).forEach(this::type);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the stage whose name has that text.
  */
 final class SecuringRun implements AutoCloseable {
-    static final String MAIN = Processes.JAVA + "dev.statefulstack.Main ";
+    static final String MAIN = NamespaceAdmin.JAVA + "dev.statefulstack.Main ";
 
     private final RealNodes cluster;
     private final String namespace;
