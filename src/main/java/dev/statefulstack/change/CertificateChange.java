@@ -1,5 +1,7 @@
 package dev.statefulstack.change;
 
+import java.util.function.Predicate;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.credential.SecretNeed;
@@ -53,4 +55,8 @@ public final class CertificateChange {
             }
         }
     }
+
+/** Returns the plan with this warning only for the servers whose stored certificate lacks a name. */
+public static Change confirmed(Change change, Predicate<Document> lacksNames) {
+return change.without(verdict -> verdict.rule().equals(NAMES) && !lacksNames.test(verdict.spot().object().document())); }
 }

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import java.util.function.Predicate;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
@@ -211,7 +212,11 @@ public final class Change {
                 adapted, applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
     }
 
-    /** One verdict stands for all objects of the namespace. */
+    /** Returns the plan without some verdicts that have no steps. */
+Change without(Predicate<Verdict> isDropped) {
+return new Change(verdicts.stream().filter(isDropped.negate()).toList(), applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks); }
+
+/** One verdict stands for all objects of the namespace. */
     private static Verdict withoutNamespace(Document first) {
         Action create = new Action(new Write.CreateNamespace(first.namespace()), null);
         return new Verdict(

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
+import dev.statefulstack.internal.ops.doctor.StackFilter;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
@@ -60,6 +61,9 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Option(names = "--context", paramLabel = "NAME", description = "The kubectl context. Default: the current one")
     private @Nullable String context;
+
+@Option(names = "--stack", paramLabel = "NAME", description = "Diagnoses only this stack or StatefulSet. Repeatable. Default: all")
+private final List<String> stacks = new ArrayList<>();
 
     @Option(
             names = "--ask-servers",
@@ -181,7 +185,7 @@ final class DoctorCommand implements Callable<Integer> {
         return 2;
     }
 
-    private String noStatefulSetMessage() {
+    private String noStatefulSetMessage() { if (!stacks.isEmpty()) { return "no StatefulSet belongs to " + String.join(" or ", stacks) + "; without --stack, doctor diagnoses the whole namespace"; }
         return file != null
                 ? file + ": the file contains no StatefulSet"
                 : "there is no StatefulSet in "
@@ -190,11 +194,11 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     /** A kind that is missing from the file may still exist in the cluster. */
-    private static Doctor ofFile(String file, List<Document> objects, List<String> problems) {
+    private Doctor ofFile(String file, List<Document> objects, List<String> problems) {
         if (!file.equals("-") && !Files.exists(FileNames.path(file))) {
             throw new UnusableInputException("there is no file '" + file + "'; for a namespace, use -n " + file);
         }
-        objects.addAll(Snapshot.read(file).documents());
+        objects.addAll(StackFilter.only(stacks, Snapshot.read(file).documents()));
         List<String> unseen = ClusterReader.kindsWithout(objects);
         if (!unseen.isEmpty()) {
             problems.add("the file contains no " + String.join(", ", unseen));
@@ -212,7 +216,7 @@ final class DoctorCommand implements Callable<Integer> {
     private Doctor ofCluster(ClusterReader reader, List<Document> objects) {
         String readAt = Instant.now().toString();
         ClusterReader.Found found = reader.objects(namespace == null ? "" : namespace);
-        objects.addAll(found.objects());
+        objects.addAll(StackFilter.only(stacks, found.objects()));
         return new Doctor(objects, found.unseen(), Systems.diagnostics(), readAt);
     }
 }

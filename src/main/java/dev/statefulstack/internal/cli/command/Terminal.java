@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.ops.apply.Apply;
@@ -28,7 +29,10 @@ record Terminal(Commands commands, String context, boolean yes) implements Apply
     }
 
     @Override
-    public void diagnose(String namespace) {
+    public void diagnose(String namespace) { diagnose(namespace, List.of()); }
+
+@Override
+public void diagnose(String namespace, List<String> stacks) {
         List<String> doctor = new ArrayList<>(List.of("doctor", "--ask-servers"));
         if (!context.isEmpty()) {
             doctor.add("--context=" + context);
@@ -36,7 +40,8 @@ record Terminal(Commands commands, String context, boolean yes) implements Apply
         if (!namespace.isEmpty()) {
             doctor.add("--namespace=" + namespace);
         }
-        commands.out.println(Printable.line("$ statefulstack " + String.join(" ", doctor)));
+        stacks.forEach(stack -> doctor.add("--stack=" + stack));
+commands.out.println("$ statefulstack " + KubectlText.line(doctor));
         Commands.run(commands.out, commands.out, commands.out, doctor.toArray(String[]::new));
     }
 

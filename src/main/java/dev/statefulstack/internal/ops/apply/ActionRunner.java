@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import java.util.stream.Stream;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Counts;
@@ -75,7 +76,7 @@ final class ActionRunner {
     }
 
     /** @param line the action as {@code plan} prints it */
-    void run(Action action, String line) {
+    void run(Action action, String line) { waiter.workOn(Stream.ofNullable(action.target()).toList());
         Operation operation = action.operation();
         if (operation instanceof Operation.Apply apply) {
             apply(apply.documents());

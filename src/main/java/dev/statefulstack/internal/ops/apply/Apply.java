@@ -25,6 +25,9 @@ public final class Apply {
 
         /** Prints {@code doctor}'s report on a namespace; an empty string is that of the context. */
         void diagnose(String namespace);
+
+/** The same for some of its stacks; for all if the list is empty. */
+default void diagnose(String namespace, List<String> stacks) { diagnose(namespace); }
     }
 
     private final Cluster cluster;
@@ -147,7 +150,7 @@ public final class Apply {
             Session session, Rounds rounds, Proposal proposal, SecretPlan secrets, Certificates certificates) {
         rounds.checkFirst();
         secrets.create(message ->
-                KubectlText.inContext(cluster.context(), message).lines().forEach(session.log::heading));
+                message.lines().forEach(session.log::heading));
         certificates.around(session, () -> {
             if (hasSteps(proposal, secrets)) {
                 rounds.run(!secrets.in(State.MISSING).isEmpty());

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.SystemComparison;
@@ -129,7 +130,11 @@ final class Certificates {
                 .toList();
     }
 
-    /** Whether there is nothing to renew or wait for. */
+    /** Whether a certificate of this server lacks a name. */
+boolean lacksNames(Document server) {
+return plan.statuses().stream().filter(CertificateStatus::lacksNames).flatMap(status -> status.secret().readers().stream()).anyMatch(each -> AppliedManifest.isSame(each.document(), server)); }
+
+/** Whether there is nothing to renew or wait for. */
     boolean isEmpty() {
         return with(Response.RENEW, Response.AWAIT_BEFORE, Response.AWAIT_AFTER).isEmpty();
     }

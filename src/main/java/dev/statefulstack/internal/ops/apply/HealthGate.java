@@ -44,7 +44,7 @@ final class HealthGate {
     }
 
     /** Returns if the system may be disrupted, and throws {@link StoppedException} otherwise. */
-    void pass(Guard guard) {
+    void pass(Guard guard) { waiter.workOn(guard.sets());
         if (guard.isIrreversible()) {
             waiter.untilAll(options.timeout(), guard.sets(), WorkloadStatus::isComplete);
         }

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.Wrapping;
 import dev.statefulstack.check.Counts;
@@ -22,8 +23,8 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
     String text(boolean hasDetails) {
         List<String> namespaces = proposal.survey().missingNamespaces();
         String first =
-                KubectlText.inContext(context, entries(secrets.in(State.REFUSED)) + secrets.manualSteps(namespaces));
-        PlanText plan = new PlanText(proposal.change(), hasDetails);
+                entries(secrets.in(State.REFUSED)) + secrets.manualSteps(namespaces);
+        PlanText plan = new PlanText(CertificateChange.confirmed(proposal.change(), certificates::lacksNames), hasDetails);
         boolean isApplicable = proposal.change().isApplicable();
         String preparation = isApplicable ? preparation(hasDetails) : "";
         List<String> lastSteps = isApplicable
@@ -58,7 +59,7 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
         }
         return (parts.isEmpty() ? "" : Wrapping.lines("", 0, "First, apply " + String.join(" and ", parts) + "."))
                 + (hasDetails ? entries(secrets.in(State.MISSING)) : "")
-                + KubectlText.inContext(context, entries(certificates.text()));
+                + entries(certificates.text());
     }
 
     /** Says what becomes of each unfinished operation. */

@@ -63,10 +63,8 @@ public final class RollingRestart {
             PrintStream out) {
         if (found.sets().isEmpty()) {
             throw new UnusableInputException(found + " has no StatefulSet, and a Deployment needs no order\n  fix: run "
-                    + KubectlText.inContext(
-                            cluster.context(),
-                            Actions.printed(
-                                    List.of(Actions.restart(found.main().get(0).document())))));
+                    + Actions.printed(
+                                    List.of(Actions.restart(found.main().get(0).document()))));
         }
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);

@@ -43,7 +43,7 @@ final class Session {
         log = new ProgressLog(out, cluster.timer());
         lock = new Lock(kube, cluster.timer(), holder(), options.timeout(), log);
         records = new RecordStore(kube, lock);
-        waiter = new Waiter(kube, cluster.timer(), log, user::diagnose);
+        waiter = new Waiter(kube, cluster.timer(), log, this::diagnose);
         servers = new ServerHealth(kube, diagnostics);
         gate = new HealthGate(cluster, waiter, log, options, diagnostics);
     }
@@ -70,7 +70,7 @@ final class Session {
         } catch (StoppedException e) {
             // Ctrl-C also reaches kubectl, whose failure is no fault of the cluster.
             if (!isInterrupted) {
-                e.namespaces().forEach(user::diagnose);
+                e.namespaces().forEach(this::diagnose);
                 reminder.run();
             }
             throw e;
@@ -115,7 +115,9 @@ final class Session {
         runner(Redactor::text).run(action, RunningStack.line(cluster.context(), action));
     }
 
-    private static String holder() {
+    private void diagnose(String namespace) { user.diagnose(namespace, waiter.stacksIn(namespace)); }
+
+private static String holder() {
         return System.getProperty("user.name") + " (pid "
                 + ProcessHandle.current().pid() + ", run "
                 + UUID.randomUUID().toString().substring(0, 8) + ")";

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import java.util.stream.Stream;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
@@ -34,7 +35,8 @@ record SessionConsole(Session session, Notes notes) implements Console {
                 OperationRecord.Section.REBALANCE,
                 Collections.singletonMap(
                         OperationRecord.ARGUMENTS, command.stream().skip(2).collect(Collectors.joining("\n"))));
-        routine.body().accept(new SessionConsole(session, notes));
+        session.waiter.workOn(Stream.ofNullable(action.target()).toList());
+routine.body().accept(new SessionConsole(session, notes));
         // A precondition that only reads leaves the notes of the procedure around it.
         if (command.get(0).equals(notes.section().toString())) {
             notes.delete();
@@ -99,7 +101,7 @@ record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public RuntimeException failure(String reason, String fix) {
-        return StoppedException.failed(reason + "\n  fix: " + KubectlText.inContext(session.cluster.context(), fix));
+        return StoppedException.failed(reason + "\n  fix: " + fix);
     }
 
     @Override

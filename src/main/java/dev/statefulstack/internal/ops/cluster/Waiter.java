@@ -47,6 +47,7 @@ public final class Waiter {
     private final Timer timer;
     private final ProgressLog log;
     private final Consumer<String> doctor;
+private List<Document> subjects = List.of();
     private Supplier<String> meter = () -> "";
 
     /** @param doctor prints the diagnosis of a namespace */
@@ -134,7 +135,15 @@ public final class Waiter {
         }
     }
 
-    /** Waits until all these workloads pass the test. */
+    /** Sets the objects that the current work is about. A wait for workloads narrows them to those that it still waits for. */
+public void workOn(List<Document> objects) { subjects = List.copyOf(objects); }
+
+/** Returns the stacks to diagnose if that work fails or stalls; empty if they are unknown. */
+public List<String> stacksIn(String namespace) {
+return subjects.stream().filter(each -> namespace.isEmpty() || each.namespace().equals(namespace))
+ .filter(each -> each.isGenerated() || each.kind().equals("StatefulSet")).map(Document::stack).distinct().toList(); }
+
+/** Waits until all these workloads pass the test. */
     public void untilAll(Duration timeout, List<Document> workloads, Predicate<WorkloadStatus> test) {
         untilAll(timeout, workloads, List.of(), test);
     }
@@ -162,7 +171,7 @@ public final class Waiter {
                 return Poll.pending(
                         "kubectl cannot read job/" + job + ": " + read.result().problem());
             }
-            last.clear();
+            workOn(read.documents()); last.clear();
             read.documents().forEach(live -> last.add(new WorkloadStatus(live)));
             if (last.isEmpty() || last.get(0).isComplete() || last.get(0).hasFailed()) {
                 return Poll.DONE;
@@ -188,18 +197,18 @@ public final class Waiter {
         }
         List<String> absent = new ArrayList<>();
         Set<String> found = new HashSet<>();
-        boolean isDone = true;
+        List<Document> pending = new ArrayList<>();
         for (WorkloadStatus status : statuses) {
             if (workloads.stream().noneMatch(workload -> isSame(workload, status.live()))) {
                 continue;
             }
             if (status.hasFailed()) {
-                Document job = status.live();
+                Document job = status.live(); workOn(List.of(job));
                 throw StoppedException.failedIn(List.of(job.namespace()), job + " has failed. " + repair(job));
             }
             found.add(WorkloadStatus.resource(status.live()));
-            isDone &= test.test(status);
-        }
+            if (!test.test(status)) { pending.add(status.live()); } }
+workOn(pending.isEmpty() ? workloads : pending);
         for (Document workload : workloads) {
             if (found.contains(WorkloadStatus.resource(workload))) {
                 continue;
@@ -215,7 +224,7 @@ public final class Waiter {
         }
         String readiness = Readiness.of(statuses) + jobs.notes(statuses);
         return absent.isEmpty()
-                ? new Poll(isDone, readiness)
+                ? new Poll(pending.isEmpty(), readiness)
                 : Poll.pending(
                         readiness + (readiness.isEmpty() ? "" : "; ") + "not found: " + String.join(", ", absent));
     }

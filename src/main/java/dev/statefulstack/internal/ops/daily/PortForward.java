@@ -82,8 +82,7 @@ public final class PortForward {
                     : system.shellAs(set, set.firstPod(), account).client();
             throw new UnusableInputException(stack + " cannot be reached through one forwarded port: " + refusal
                     + "\n  fix: run the client in the cluster: "
-                    + KubectlText.inContext(
-                            cluster.context(), KubectlText.statefulstack(stack.namespace(), "shell", stack.name()))
+                    + KubectlText.statefulstack(stack.namespace(), "shell", stack.name())
                     + (account == null ? "" : " --login " + account.login()) + " -- "
                     + KubectlText.line(client.example()));
         }
@@ -222,7 +221,7 @@ public final class PortForward {
                     value.secret(),
                     "-o",
                     "jsonpath={.data." + value.key().replace(".", "\\.") + "}");
-            text.append(line(value.what(), KubectlText.inContext(cluster.context(), get) + " | base64 -d"));
+            text.append(line(value.what(), get + " | base64 -d"));
         }
         String host = Server.first(member.set()).host(member.name());
         out.print(Printable.text(text.toString().replace(host, certifiedName.apply(host))));
