@@ -1,16 +1,16 @@
 package dev.statefulstack.change;
 
-import java.util.function.Predicate;
-import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.credential.SecretNeeds;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Reports the names that an existing certificate must gain. It adds no step, because only the cluster has the certificate. */
 @Internal
@@ -56,7 +56,9 @@ public final class CertificateChange {
         }
     }
 
-/** Returns the plan with this warning only for the servers whose stored certificate lacks a name. */
-public static Change confirmed(Change change, Predicate<Document> lacksNames) {
-return change.without(verdict -> verdict.rule().equals(NAMES) && !lacksNames.test(verdict.spot().object().document())); }
+    /** Returns the plan with this warning only for the servers whose stored certificate lacks a name. */
+    public static Change confirmed(Change change, Predicate<Document> lacksNames) {
+        return change.without(verdict -> verdict.rule().equals(NAMES)
+                && !lacksNames.test(verdict.spot().object().document()));
+    }
 }

@@ -1,6 +1,5 @@
 package dev.statefulstack.change;
 
-import java.util.function.Predicate;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
@@ -25,6 +24,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The plan for a change: what Kubernetes will do when new manifests are applied over old ones, and how to apply them safely. */
 @CheckReturnValue
@@ -213,10 +213,21 @@ public final class Change {
     }
 
     /** Returns the plan without some verdicts that have no steps. */
-Change without(Predicate<Verdict> isDropped) {
-return new Change(verdicts.stream().filter(isDropped.negate()).toList(), applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks); }
+    Change without(Predicate<Verdict> isDropped) {
+        return new Change(
+                verdicts.stream().filter(isDropped.negate()).toList(),
+                applied,
+                manifests,
+                leftAlone,
+                hint,
+                applier,
+                skippedFiles,
+                redactor,
+                shell.context(),
+                stacks);
+    }
 
-/** One verdict stands for all objects of the namespace. */
+    /** One verdict stands for all objects of the namespace. */
     private static Verdict withoutNamespace(Document first) {
         Action create = new Action(new Write.CreateNamespace(first.namespace()), null);
         return new Verdict(

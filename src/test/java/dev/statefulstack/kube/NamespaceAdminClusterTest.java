@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The API server admits a first {@code apply}, although its dry run stores none of the objects that others depend on. */
+@Tag("release")
 class NamespaceAdminClusterTest {
     private static final ControlPlane CLUSTER = ControlPlane.get();
 
@@ -56,7 +57,6 @@ class NamespaceAdminClusterTest {
     }
 
     @Test
-    @Tag("release")
     void objectsMayDependOnLaterOnesOfTheSameApply() throws IOException {
         Files.writeString(folder.resolve("m.yaml"), """
     apiVersion: v1

@@ -3,14 +3,13 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ControlPlane.Result;
-import dev.statefulstack.script.Processes;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs {@code statefulstack apply} on a scenario's manifests, as a process. Its output is in the scenario's {@code apply.log}. */
 final class Applies {
-    private static final String APPLY =
-            NamespaceAdmin.JAVA + "dev.statefulstack.Main apply --yes --prune --delete-data --end-rollback manifests.yaml";
+    private static final String APPLY = NamespaceAdmin.JAVA
+            + "dev.statefulstack.Main apply --yes --prune --delete-data --end-rollback manifests.yaml";
     private static final int PAUSED = 3;
     private static final Pattern MANUAL_STEP =
             Pattern.compile("paused before step \\d+: it needs a person.* (--done \\w+)\\n.*\\n((?:    .*\\n)*)");

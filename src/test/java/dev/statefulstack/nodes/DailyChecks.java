@@ -6,7 +6,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
-import dev.statefulstack.script.Processes;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Map;

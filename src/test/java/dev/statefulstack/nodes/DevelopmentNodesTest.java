@@ -56,7 +56,7 @@ class DevelopmentNodesTest {
             try {
                 String script = Pages.fenced(PAGE, "java title=\"shop.jsh\"");
                 run.scenario.asClusterAdmin(() -> applyShop(run.scenario, script));
-run.scenario.type(NamespaceAdmin.BIND.replace(Namespace.NAME, "shop"));
+                run.scenario.type(NamespaceAdmin.BIND.replace(Namespace.NAME, "shop"));
                 for (String statement : List.of("INSERT", "SELECT", "DELETE")) {
                     assertThat(run.scenario
                                     .run("exec 2>&1\n" + Pages.block(PAGE, statement))

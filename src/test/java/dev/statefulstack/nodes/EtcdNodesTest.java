@@ -86,7 +86,9 @@ class EtcdNodesTest {
             scenario.deleteDisk("etcd-0");
             scenario.awaitCause(
                     "pod etcd-0: the container etcd keeps exiting.*\\n  why: +this member has lost its data");
-            if (isSecure) { scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME)); scenario.expecting(".*")
+            if (isSecure) {
+                scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
+                scenario.expecting(".*")
                         .type(Pages.block("day-2-operations", "statefulstack replace")
                                 .replace("cassandra-1", "etcd-0 --yes"));
                 return;

@@ -32,7 +32,7 @@ final class GitOpsRun implements AutoCloseable {
         kubectl = "kubectl -n " + (isFlux ? "flux-system " : "argocd ");
         object = isFlux ? "kustomization/shop" : "application/shop";
         controller = new Controller(tool);
-scenario.type(NamespaceAdmin.allowSuspending(isFlux));
+        scenario.type(NamespaceAdmin.allowSuspending(isFlux));
         scenario.type("""
                 git init --quiet --bare --initial-branch=main '%1$s/platform.git'
                 git clone --quiet '%1$s/platform.git' clone

@@ -3,7 +3,6 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ControlPlane.Result;
-import dev.statefulstack.script.Processes;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -131,7 +130,8 @@ final class LoginChecks {
         assertThat(refused.exitCode()).isPositive();
         if (!typed.forwarded().isEmpty()) {
             assertPrints(
-                    terminal.apply(prelude + DailyChecks.FORWARD.formatted(NamespaceAdmin.JAVA, target, typed.forwarded())),
+                    terminal.apply(
+                            prelude + DailyChecks.FORWARD.formatted(NamespaceAdmin.JAVA, target, typed.forwarded())),
                     typed.connected());
         }
         String secret = "kubectl -n " + namespace + " get secret " + stack

@@ -19,7 +19,7 @@ final class MovingRun implements AutoCloseable {
         namespace = system + "-moving";
         run.manifests(stack, Environment::secure);
         run.stage("the first start", () -> run.command("apply --yes"));
-run.type(NamespaceAdmin.allowMovingData(namespace));
+        run.type(NamespaceAdmin.allowMovingData(namespace));
     }
 
     String verb(String arguments) {

@@ -1,10 +1,10 @@
 package dev.statefulstack.nodes;
 
 import dev.statefulstack.script.Processes;
-import java.io.UncheckedIOException;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -59,17 +59,26 @@ final class NamespaceAdmin {
 
     /** Returns the commands that grant what moving-data.md demands, for as long as the namespace exists. */
     static String allowMovingData(String namespace) {
-        return allow(namespace, "", "{apiGroups: [''], resources: [persistentvolumes], verbs: [get, patch]},"
-            + " {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}");
+        return allow(
+                namespace,
+                "",
+                "{apiGroups: [''], resources: [persistentvolumes], verbs: [get, patch]},"
+                        + " {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}");
     }
 
     /** The same for what gitops.md demands. */
     static String allowSuspending(boolean isFlux) {
         return isFlux
-            ? allow(Namespace.NAME, "flux-system", "{apiGroups: [kustomize.toolkit.fluxcd.io], resources: [kustomizations], verbs: [get, patch]},"
-                + " {apiGroups: [source.toolkit.fluxcd.io], resources: [gitrepositories], verbs: [get]}")
-            : allow(Namespace.NAME, "argocd", "{apiGroups: [argoproj.io], resources: [applications], verbs: [get, patch]},"
-                + " {apiGroups: [argoproj.io], resources: [applicationsets], verbs: [get]}");
+                ? allow(
+                        Namespace.NAME,
+                        "flux-system",
+                        "{apiGroups: [kustomize.toolkit.fluxcd.io], resources: [kustomizations], verbs: [get, patch]},"
+                                + " {apiGroups: [source.toolkit.fluxcd.io], resources: [gitrepositories], verbs: [get]}")
+                : allow(
+                        Namespace.NAME,
+                        "argocd",
+                        "{apiGroups: [argoproj.io], resources: [applications], verbs: [get, patch]},"
+                                + " {apiGroups: [argoproj.io], resources: [applicationsets], verbs: [get]}");
     }
 
     /** @param scope the namespace in which the rules hold; empty for the cluster */

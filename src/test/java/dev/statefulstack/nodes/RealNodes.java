@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
-import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +33,7 @@ public final class RealNodes {
     private final @Nullable GivenCluster given = GivenCluster.fromProperty().orElse(null);
     private String clientNode = "node-0";
     private String namespaceAdmin = "";
-private @Nullable Process holder;
+    private @Nullable Process holder;
 
     /** @param name of its folder in {@code target} */
     RealNodes(String name) {
@@ -73,12 +72,13 @@ private @Nullable Process holder;
     }
 
     private RealNodes withNamespaceAdmin() {
-Result config = run("kubectl config view --minify --flatten -o json");
-assertThat(config.exitCode()).as(config.err()).isZero();
-namespaceAdmin = NamespaceAdmin.kubeconfig(folder, config.out()).toString();
-return this; }
+        Result config = run("kubectl config view --minify --flatten -o json");
+        assertThat(config.exitCode()).as(config.err()).isZero();
+        namespaceAdmin = NamespaceAdmin.kubeconfig(folder, config.out()).toString();
+        return this;
+    }
 
-private void connect() {
+    private void connect() {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
@@ -196,12 +196,14 @@ private void connect() {
 
     /** A program whose {@code kubectl} reaches the cluster. */
     ProcessBuilder command(String... words) {
-        ProcessBuilder builder = given == null ? script("run") : withoutJavaOptions(given.command(folder, new ArrayList<>()));
-builder.command().addAll(List.of(words));
-builder.environment().put(NamespaceAdmin.VARIABLE, namespaceAdmin);
-return builder; }
+        ProcessBuilder builder =
+                given == null ? script("run") : withoutJavaOptions(given.command(folder, new ArrayList<>()));
+        builder.command().addAll(List.of(words));
+        builder.environment().put(NamespaceAdmin.VARIABLE, namespaceAdmin);
+        return builder;
+    }
 
-private ProcessBuilder script(String... arguments) {
+    private ProcessBuilder script(String... arguments) {
         List<String> command = new ArrayList<>(List.of("bash", "src/nodes/cluster.sh"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
 import dev.statefulstack.kube.ControlPlane.Result;
-import dev.statefulstack.script.Processes;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -334,13 +334,17 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** Runs statefulstack as the cluster's administrator meanwhile, for pages in which it creates the namespace. */
-void asClusterAdmin(Runnable action) {
-String before = prelude;
-prelude += NamespaceAdmin.AS_CLUSTER_ADMIN;
-try { action.run(); } finally { prelude = before; }
-}
+    void asClusterAdmin(Runnable action) {
+        String before = prelude;
+        prelude += NamespaceAdmin.AS_CLUSTER_ADMIN;
+        try {
+            action.run();
+        } finally {
+            prelude = before;
+        }
+    }
 
-private void follow(String what, String versions, String withWords, Runnable first) {
+    private void follow(String what, String versions, String withWords, Runnable first) {
         stage(what, () -> {
             first.run();
             steps(versions, withWords).forEach(this::type);

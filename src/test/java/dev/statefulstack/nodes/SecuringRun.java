@@ -6,7 +6,6 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.plan.Phase;
-import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;

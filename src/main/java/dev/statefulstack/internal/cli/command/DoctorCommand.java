@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.ops.doctor.StackFilter;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
@@ -12,6 +11,7 @@ import dev.statefulstack.internal.ops.daily.Suspensions;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
 import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.Question;
+import dev.statefulstack.internal.ops.doctor.StackFilter;
 import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.secrets.CertificateExpiry;
@@ -62,8 +62,11 @@ final class DoctorCommand implements Callable<Integer> {
     @Option(names = "--context", paramLabel = "NAME", description = "The kubectl context. Default: the current one")
     private @Nullable String context;
 
-@Option(names = "--stack", paramLabel = "NAME", description = "Diagnoses only this stack or StatefulSet. Repeatable. Default: all")
-private final List<String> stacks = new ArrayList<>();
+    @Option(
+            names = "--stack",
+            paramLabel = "NAME",
+            description = "Diagnoses only this stack or StatefulSet. Repeatable. Default: all")
+    private final List<String> stacks = new ArrayList<>();
 
     @Option(
             names = "--ask-servers",
@@ -185,7 +188,11 @@ private final List<String> stacks = new ArrayList<>();
         return 2;
     }
 
-    private String noStatefulSetMessage() { if (!stacks.isEmpty()) { return "no StatefulSet belongs to " + String.join(" or ", stacks) + "; without --stack, doctor diagnoses the whole namespace"; }
+    private String noStatefulSetMessage() {
+        if (!stacks.isEmpty()) {
+            return "no StatefulSet belongs to " + String.join(" or ", stacks)
+                    + "; without --stack, doctor diagnoses the whole namespace";
+        }
         return file != null
                 ? file + ": the file contains no StatefulSet"
                 : "there is no StatefulSet in "

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.cluster.Interruption;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -29,10 +29,12 @@ record Terminal(Commands commands, String context, boolean yes) implements Apply
     }
 
     @Override
-    public void diagnose(String namespace) { diagnose(namespace, List.of()); }
+    public void diagnose(String namespace) {
+        diagnose(namespace, List.of());
+    }
 
-@Override
-public void diagnose(String namespace, List<String> stacks) {
+    @Override
+    public void diagnose(String namespace, List<String> stacks) {
         List<String> doctor = new ArrayList<>(List.of("doctor", "--ask-servers"));
         if (!context.isEmpty()) {
             doctor.add("--context=" + context);
@@ -41,7 +43,7 @@ public void diagnose(String namespace, List<String> stacks) {
             doctor.add("--namespace=" + namespace);
         }
         stacks.forEach(stack -> doctor.add("--stack=" + stack));
-commands.out.println("$ statefulstack " + KubectlText.line(doctor));
+        commands.out.println("$ statefulstack " + KubectlText.line(doctor));
         Commands.run(commands.out, commands.out, commands.out, doctor.toArray(String[]::new));
     }
 

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import java.util.stream.Stream;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Counts;
@@ -31,6 +30,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs one action until the cluster shows its effect, or throws {@link StoppedException}. */
 final class ActionRunner {
@@ -76,7 +76,8 @@ final class ActionRunner {
     }
 
     /** @param line the action as {@code plan} prints it */
-    void run(Action action, String line) { waiter.workOn(Stream.ofNullable(action.target()).toList());
+    void run(Action action, String line) {
+        waiter.workOn(Stream.ofNullable(action.target()).toList());
         Operation operation = action.operation();
         if (operation instanceof Operation.Apply apply) {
             apply(apply.documents());

@@ -3,7 +3,6 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.backups.RestorePreview;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -26,8 +25,10 @@ public final class Apply {
         /** Prints {@code doctor}'s report on a namespace; an empty string is that of the context. */
         void diagnose(String namespace);
 
-/** The same for some of its stacks; for all if the list is empty. */
-default void diagnose(String namespace, List<String> stacks) { diagnose(namespace); }
+        /** The same for some of its stacks; for all if the list is empty. */
+        default void diagnose(String namespace, List<String> stacks) {
+            diagnose(namespace);
+        }
     }
 
     private final Cluster cluster;
@@ -149,8 +150,7 @@ default void diagnose(String namespace, List<String> stacks) { diagnose(namespac
     private void execute(
             Session session, Rounds rounds, Proposal proposal, SecretPlan secrets, Certificates certificates) {
         rounds.checkFirst();
-        secrets.create(message ->
-                message.lines().forEach(session.log::heading));
+        secrets.create(message -> message.lines().forEach(session.log::heading));
         certificates.around(session, () -> {
             if (hasSteps(proposal, secrets)) {
                 rounds.run(!secrets.in(State.MISSING).isEmpty());

@@ -131,10 +131,14 @@ final class Certificates {
     }
 
     /** Whether a certificate of this server lacks a name. */
-boolean lacksNames(Document server) {
-return plan.statuses().stream().filter(CertificateStatus::lacksNames).flatMap(status -> status.secret().readers().stream()).anyMatch(each -> AppliedManifest.isSame(each.document(), server)); }
+    boolean lacksNames(Document server) {
+        return plan.statuses().stream()
+                .filter(CertificateStatus::lacksNames)
+                .flatMap(status -> status.secret().readers().stream())
+                .anyMatch(each -> AppliedManifest.isSame(each.document(), server));
+    }
 
-/** Whether there is nothing to renew or wait for. */
+    /** Whether there is nothing to renew or wait for. */
     boolean isEmpty() {
         return with(Response.RENEW, Response.AWAIT_BEFORE, Response.AWAIT_AFTER).isEmpty();
     }

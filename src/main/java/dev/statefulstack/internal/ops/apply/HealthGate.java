@@ -44,7 +44,8 @@ final class HealthGate {
     }
 
     /** Returns if the system may be disrupted, and throws {@link StoppedException} otherwise. */
-    void pass(Guard guard) { waiter.workOn(guard.sets());
+    void pass(Guard guard) {
+        waiter.workOn(guard.sets());
         if (guard.isIrreversible()) {
             waiter.untilAll(options.timeout(), guard.sets(), WorkloadStatus::isComplete);
         }

@@ -5,7 +5,6 @@ import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.Wrapping;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
@@ -22,9 +21,9 @@ import java.util.stream.Collectors;
 record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates, Options options, String context) {
     String text(boolean hasDetails) {
         List<String> namespaces = proposal.survey().missingNamespaces();
-        String first =
-                entries(secrets.in(State.REFUSED)) + secrets.manualSteps(namespaces);
-        PlanText plan = new PlanText(CertificateChange.confirmed(proposal.change(), certificates::lacksNames), hasDetails);
+        String first = entries(secrets.in(State.REFUSED)) + secrets.manualSteps(namespaces);
+        PlanText plan =
+                new PlanText(CertificateChange.confirmed(proposal.change(), certificates::lacksNames), hasDetails);
         boolean isApplicable = proposal.change().isApplicable();
         String preparation = isApplicable ? preparation(hasDetails) : "";
         List<String> lastSteps = isApplicable

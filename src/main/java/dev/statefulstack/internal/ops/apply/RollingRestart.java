@@ -5,7 +5,6 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -64,7 +63,7 @@ public final class RollingRestart {
         if (found.sets().isEmpty()) {
             throw new UnusableInputException(found + " has no StatefulSet, and a Deployment needs no order\n  fix: run "
                     + Actions.printed(
-                                    List.of(Actions.restart(found.main().get(0).document()))));
+                            List.of(Actions.restart(found.main().get(0).document()))));
         }
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);

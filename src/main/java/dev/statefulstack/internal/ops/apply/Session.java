@@ -115,9 +115,11 @@ final class Session {
         runner(Redactor::text).run(action, RunningStack.line(cluster.context(), action));
     }
 
-    private void diagnose(String namespace) { user.diagnose(namespace, waiter.stacksIn(namespace)); }
+    private void diagnose(String namespace) {
+        user.diagnose(namespace, waiter.stacksIn(namespace));
+    }
 
-private static String holder() {
+    private static String holder() {
         return System.getProperty("user.name") + " (pid "
                 + ProcessHandle.current().pid() + ", run "
                 + UUID.randomUUID().toString().substring(0, 8) + ")";

@@ -1,10 +1,8 @@
 package dev.statefulstack.internal.ops.apply;
 
-import java.util.stream.Stream;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -20,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs a system's own procedure in a session. */
 record SessionConsole(Session session, Notes notes) implements Console {
@@ -36,7 +35,7 @@ record SessionConsole(Session session, Notes notes) implements Console {
                 Collections.singletonMap(
                         OperationRecord.ARGUMENTS, command.stream().skip(2).collect(Collectors.joining("\n"))));
         session.waiter.workOn(Stream.ofNullable(action.target()).toList());
-routine.body().accept(new SessionConsole(session, notes));
+        routine.body().accept(new SessionConsole(session, notes));
         // A precondition that only reads leaves the notes of the procedure around it.
         if (command.get(0).equals(notes.section().toString())) {
             notes.delete();

@@ -47,7 +47,7 @@ public final class Waiter {
     private final Timer timer;
     private final ProgressLog log;
     private final Consumer<String> doctor;
-private List<Document> subjects = List.of();
+    private List<Document> subjects = List.of();
     private Supplier<String> meter = () -> "";
 
     /** @param doctor prints the diagnosis of a namespace */
@@ -136,14 +136,21 @@ private List<Document> subjects = List.of();
     }
 
     /** Sets the objects that the current work is about. A wait for workloads narrows them to those that it still waits for. */
-public void workOn(List<Document> objects) { subjects = List.copyOf(objects); }
+    public void workOn(List<Document> objects) {
+        subjects = List.copyOf(objects);
+    }
 
-/** Returns the stacks to diagnose if that work fails or stalls; empty if they are unknown. */
-public List<String> stacksIn(String namespace) {
-return subjects.stream().filter(each -> namespace.isEmpty() || each.namespace().equals(namespace))
- .filter(each -> each.isGenerated() || each.kind().equals("StatefulSet")).map(Document::stack).distinct().toList(); }
+    /** Returns the stacks to diagnose if that work fails or stalls; empty if they are unknown. */
+    public List<String> stacksIn(String namespace) {
+        return subjects.stream()
+                .filter(each -> namespace.isEmpty() || each.namespace().equals(namespace))
+                .filter(each -> each.isGenerated() || each.kind().equals("StatefulSet"))
+                .map(Document::stack)
+                .distinct()
+                .toList();
+    }
 
-/** Waits until all these workloads pass the test. */
+    /** Waits until all these workloads pass the test. */
     public void untilAll(Duration timeout, List<Document> workloads, Predicate<WorkloadStatus> test) {
         untilAll(timeout, workloads, List.of(), test);
     }
@@ -171,7 +178,8 @@ return subjects.stream().filter(each -> namespace.isEmpty() || each.namespace().
                 return Poll.pending(
                         "kubectl cannot read job/" + job + ": " + read.result().problem());
             }
-            workOn(read.documents()); last.clear();
+            workOn(read.documents());
+            last.clear();
             read.documents().forEach(live -> last.add(new WorkloadStatus(live)));
             if (last.isEmpty() || last.get(0).isComplete() || last.get(0).hasFailed()) {
                 return Poll.DONE;
@@ -203,12 +211,16 @@ return subjects.stream().filter(each -> namespace.isEmpty() || each.namespace().
                 continue;
             }
             if (status.hasFailed()) {
-                Document job = status.live(); workOn(List.of(job));
+                Document job = status.live();
+                workOn(List.of(job));
                 throw StoppedException.failedIn(List.of(job.namespace()), job + " has failed. " + repair(job));
             }
             found.add(WorkloadStatus.resource(status.live()));
-            if (!test.test(status)) { pending.add(status.live()); } }
-workOn(pending.isEmpty() ? workloads : pending);
+            if (!test.test(status)) {
+                pending.add(status.live());
+            }
+        }
+        workOn(pending.isEmpty() ? workloads : pending);
         for (Document workload : workloads) {
             if (found.contains(WorkloadStatus.resource(workload))) {
                 continue;

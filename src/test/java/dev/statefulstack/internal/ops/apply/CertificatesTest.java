@@ -3,9 +3,9 @@ package dev.statefulstack.internal.ops.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Secrets;
@@ -46,7 +46,7 @@ class CertificatesTest {
     private final Cluster cluster = new Cluster(kube, new FakeCluster(), "", NOWHERE);
     private Options options = Plans.YES;
     private String printed = "";
-private Runnable beforeRollout = () -> {};
+    private Runnable beforeRollout = () -> {};
 
     private static Options options(boolean isRepair, boolean skipsHealthChecks, String... risks) {
         return new Options(
@@ -90,7 +90,8 @@ private Runnable beforeRollout = () -> {};
             public void diagnose(String namespace) {}
         };
         certificates.around(new Session(cluster, List.of(), options, user, NOWHERE), () -> {
-            beforeRollout.run(); kube.events.add(ROLLOUT);
+            beforeRollout.run();
+            kube.events.add(ROLLOUT);
             if (!old.equals(now)) {
                 kube.workloads.stream().filter(Workload::isStatefulSet).forEach(set -> kube.replacePods(set.name()));
             }
@@ -330,13 +331,22 @@ private Runnable beforeRollout = () -> {};
                         ROLLOUT);
     }
 
-@Test
-void aFinishedReloadIsNeitherRepeatedNorPredictedAgain() {
-DatedSecrets.create(OLD, cluster, 0);
-Change change = Plans.between(OLD, EXTERNAL).change();
-assertThat(CertificateChange.confirmed(change, plan(OLD, EXTERNAL)::lacksNames).text()).contains("certificate-needs-names");
-beforeRollout = () -> { throw StoppedException.failed("interrupted"); };
-assertThatThrownBy(() -> apply(OLD, EXTERNAL)).hasMessage("interrupted");
-assertThat(kube.events).contains(RELOAD); plan(OLD, OLD); assertThat(printed).doesNotContain(TLS); assertThat(CertificateChange.confirmed(change, plan(OLD, EXTERNAL)::lacksNames).text()).doesNotContain("certificate-needs-names");
-}
+    @Test
+    void aFinishedReloadIsNeitherRepeatedNorPredictedAgain() {
+        DatedSecrets.create(OLD, cluster, 0);
+        Change change = Plans.between(OLD, EXTERNAL).change();
+        assertThat(CertificateChange.confirmed(change, plan(OLD, EXTERNAL)::lacksNames)
+                        .text())
+                .contains("certificate-needs-names");
+        beforeRollout = () -> {
+            throw StoppedException.failed("interrupted");
+        };
+        assertThatThrownBy(() -> apply(OLD, EXTERNAL)).hasMessage("interrupted");
+        assertThat(kube.events).contains(RELOAD);
+        plan(OLD, OLD);
+        assertThat(printed).doesNotContain(TLS);
+        assertThat(CertificateChange.confirmed(change, plan(OLD, EXTERNAL)::lacksNames)
+                        .text())
+                .doesNotContain("certificate-needs-names");
+    }
 }
