@@ -127,7 +127,8 @@ class LivePlanClusterTest {
                 """);
         Files.writeString(folder.resolve("cassandra.yaml"), YAML);
         assertThat(run("statefulstack plan --details --live --prune cassandra.yaml 2>&1"))
-                .contains("\n1 created\n", "delete configmap cassandra-logging-0123456789")
+                .contains(
+                        "sts-adopts-pods", "\n1 in place, 1 created\n", "delete configmap cassandra-logging-0123456789")
                 .doesNotContain("delete pod");
         run("kubectl -n live delete configmap cassandra-logging-0123456789");
     }

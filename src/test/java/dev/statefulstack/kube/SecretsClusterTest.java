@@ -165,11 +165,11 @@ class SecretsClusterTest {
         assertThat(run(get + "secret db-tls -o yaml").success()).doesNotContain("statefulstack.dev/rotation");
 
         run(issue(external)).success();
-        Result paused = run(apply + "moved.yaml");
+        Result paused = run(apply + "--accept-risk external-address-changed moved.yaml");
         assertThat(paused.exitCode()).as(paused.err()).isEqualTo(3);
         assertThat(paused.out()).contains("invalid  secrets-apply/db-tls", "lacks *.two.example.com");
 
-        assertThat(run(apply + "issued.yaml >log &\n"
+        assertThat(run(apply + "--accept-risk external-address-changed issued.yaml >log &\n"
                                 + "until grep -q 'Wait for the certificate in' log; do kill -0 $!; sleep 0.2; done\n"
                                 + get + "certificate db-tls -o yaml | grep -c two.example.com\n"
                                 + get + "statefulset db -o yaml | grep -c one.example.com\n"
