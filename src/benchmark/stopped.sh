@@ -14,7 +14,7 @@ var stacks = new ArrayList<AnyStack>();
 for (int i = 0; i < $count; i++) stacks.add(StatefulStack.${1:-postgresql}("db" + i).namespace("shop"));
 emit(Environment.only(stacks)$state);
 JAVA
-    statefulstack run fleet.jsh > "fleet${state:+-stopped}.yaml"
+    statefulstack run fleet.jsh > "fleet${state:+-stopped}.yaml" 2> findings.txt || { cat findings.txt; exit 1; }
   done
   # The downtime is a risk, for which plan exits with code 1.
   { time statefulstack plan fleet.yaml fleet-stopped.yaml > plan.txt 2>&1 || true; } 2> time.txt
