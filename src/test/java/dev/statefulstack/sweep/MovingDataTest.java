@@ -98,7 +98,7 @@ class MovingDataTest {
         assertThat(change(DB, DB.storage("5Gi", "fast").cpu("2"))
                         .run(cluster, cluster)
                         .output())
-                .containsSubsequence("continues at step", "replacing db-2", "no progress");
+                .containsSubsequence("continues at step", "finishing the replacement of db-2", "no progress");
         Procedure.Outcome revert =
                 change(DB, DB.storage("5Gi")).run(whenDeleted(cluster, "db-2", cluster.servers.down::clear), cluster);
 

@@ -13,6 +13,7 @@ import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import dev.statefulstack.stack.AnyStack;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -171,5 +172,38 @@ class PreconditionsTest {
 
         assertThat(resumeWith("server_version", answer -> "17.12")).contains("the primary does not run PostgreSQL 18");
         assertThat(cluster.witness.deleted).doesNotContain("persistentvolumeclaim/data-db-2");
+    }
+
+    @Test
+    void aRevertRebuildsNoMemberThatHasNotMoved() {
+        stopAt("patch persistentvolume/", DB.storage("5Gi"), DB.storage("5Gi", "fast"));
+
+        assertThat(Procedure.apply("", "", procedure.before())
+                        .run(cluster, cluster)
+                        .output())
+                .contains(" applied")
+                .doesNotContain("delete pvc");
+    }
+
+    @Test
+    void aRevertCancelsADrainAndLiftsItsCordon() {
+        procedure = Procedure.apply(
+                "", KAFKA.moreBrokers(2).yaml(), KAFKA.moreBrokers(1).yaml());
+        cluster = procedure.start().copy();
+        Brokers brokers = cluster.servers.brokers;
+        Map<String, String> settings = Map.copyOf(brokers.settings);
+        procedure.run(
+                (timeout, input, words) -> {
+                    Kube.Result result = cluster.run(timeout, input, words);
+                    return words.contains("--execute") ? SimulatedCluster.error("token expired") : result;
+                },
+                cluster);
+        assertThat(brokers.settings).containsEntry("brokers 101 cordoned.log.dirs", "*");
+
+        assertThat(Procedure.apply("", "", procedure.before())
+                        .run(cluster, cluster)
+                        .output())
+                .containsSubsequence("canceling the reassignment", "uncordoned broker 101", "applied");
+        assertThat(brokers.settings).isEqualTo(settings);
     }
 }

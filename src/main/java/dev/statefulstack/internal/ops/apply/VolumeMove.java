@@ -70,8 +70,11 @@ final class VolumeMove {
     void run() {
         Set<String> rebuilt = new HashSet<>();
         String unfinished = Replacement.unfinished(session, stack);
-        if (wanted.pods().contains(unfinished)) {
+        if (wanted.pods().contains(unfinished) && remaining().contains(unfinished)) {
             replace(unfinished);
+        } else if (wanted.pods().contains(unfinished)) {
+            // After a revert, it may still have its old volumes, which are the right ones again.
+            Replacement.settle(session, stack, "");
         }
         for (List<String> left = remaining(); !left.isEmpty(); left = remaining()) {
             List<String> leaders = left.size() == 1 || stack.leaderTerm().isEmpty()
