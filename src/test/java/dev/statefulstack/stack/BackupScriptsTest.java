@@ -47,7 +47,7 @@ class BackupScriptsTest {
     private String run(String yaml, String client, String commands) throws IOException, InterruptedException {
         Document scripts = Snapshot.ofText("db.yaml", yaml).documents().stream()
                 .filter(document ->
-                        document.kind().equals("ConfigMap") && document.name().equals("db-backup"))
+                        document.kind().equals("ConfigMap") && document.name().endsWith("-backup"))
                 .findFirst()
                 .orElseThrow();
         StringBuilder text = new StringBuilder("set -eu -o pipefail; tmp=$PWD\n");
@@ -122,6 +122,23 @@ class BackupScriptsTest {
         assertThat(run(search, "", podIdentity)).startsWith("error: Elasticsearch needs IRSA");
         assertThat(run(search, "", IRSA + "use store")).isEmpty();
         assertThat(run(postgreSql(AMAZON), "", podIdentity)).isEmpty();
+    }
+
+    /** The Job has none of the stack's environment variables. */
+    @ParameterizedTest
+    @CsvSource({"cassandra", "elasticsearch", "etcd", "rabbitmq", "valkey", "zookeeper"})
+    void thePreviewNamesTheBackupThatARestoreChooses(String system) throws IOException, InterruptedException {
+        String said = run(Files.readString(Path.of("golden", system, "backed-up-and-restored.approved.yaml")), "", """
+                use() { "$1_settings"; location=$path; }
+                tags_of() { for i in 1 2 3; do echo backup,history=h,ref=$i,system=$system,format=1,time=202$i,size=9,origin=o@t; done; }
+                wanted_time=2022-06
+                command_preview
+                """);
+
+        assertThat(said)
+                .startsWith("chosen 2022 h\nlocation eu1/production/old ")
+                .contains("backup 2023 h 3 9 ")
+                .endsWith(" 1 - - o@t");
     }
 
     /** The two histories are equal as floating-point numbers. */
