@@ -50,6 +50,7 @@ public final class Walkthrough {
                         .as("%s%s%s", block.text(), result.out(), result.err())
                         .isZero();
                 output = result.out();
+                assertThat(output).as("a first change must be safe").doesNotContain("Do not apply");
             }
         }
     }
