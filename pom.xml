@@ -890,6 +890,12 @@
     <profile>
       <!-- mvn verify -Pfull: adds the slow tests, the large samples and the Maven projects. -->
       <id>full</id>
+      <activation>
+        <!-- A test that -Dtest names runs in full. -->
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
         <left.out>release</left.out>
         <samples>large</samples>

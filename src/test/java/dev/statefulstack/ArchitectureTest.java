@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.statefulstack.annotation.Internal;
@@ -23,6 +24,7 @@ import java.util.Set;
  * <p>A system is every package that is not in the list of shared packages, so a new one needs no line here.
  */
 @AnalyzeClasses(packages = "dev.statefulstack", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("exhaustive")
 class ArchitectureTest {
     private static final String ROOT = "dev.statefulstack";
 

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -388,6 +389,7 @@ public class PlanCommandTest {
 
     /** The branch that it goes to has another change since then, which is not this pull request's. */
     @Test
+    @Tag("exhaustive")
     void aBranchIsComparedWithWhereItLeftTheOther() throws Exception {
         Path file = folder.resolve("k8s/db.yaml");
         String old = Files.readString(Path.of(ROWS + "claim-size/old.yaml"));
@@ -427,6 +429,7 @@ public class PlanCommandTest {
 
     /** Below the top of the repository, where a revision's path and that of the working tree differ. */
     @Test
+    @Tag("exhaustive")
     void placesNameFilesThatExist() throws Exception {
         Platform.brokers = 4;
         Path module = folder.resolve("module");

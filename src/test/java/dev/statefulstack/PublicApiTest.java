@@ -39,6 +39,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -100,6 +101,7 @@ class PublicApiTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void everyPublicTypeIsEitherApiOrInternal() throws Exception {
         Set<String> api = new TreeSet<>();
         api().keySet().forEach(type -> api.add(ROOT + type.replaceFirst("\\$.*", "")));

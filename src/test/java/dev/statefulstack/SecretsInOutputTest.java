@@ -102,6 +102,10 @@ class SecretsInOutputTest {
         return Stream.concat(IN_CONTAINER.stream(), IN_OBJECT.stream());
     }
 
+    static List<String> sampleOfPlaces() {
+        return Samples.of(places().toList());
+    }
+
     private static String marker(Random random) {
         String characters = "abcXYZ019-_+!%^";
         StringBuilder marker = new StringBuilder("q" + MARK);
@@ -136,7 +140,7 @@ class SecretsInOutputTest {
     }
 
     @ParameterizedTest
-    @MethodSource("places")
+    @MethodSource("sampleOfPlaces")
     void lintImportAndDiagram(String place) throws IOException {
         List<String> manifests = manifests(place, new Random(place.hashCode()), "");
         String block = block(manifests);
@@ -164,7 +168,7 @@ class SecretsInOutputTest {
     }
 
     @ParameterizedTest
-    @MethodSource("places")
+    @MethodSource("sampleOfPlaces")
     void plan(String place) throws IOException {
         Random random = new Random(place.hashCode());
         Path old = Path.of(write("old.yaml", block(manifests(place, random, ""))));

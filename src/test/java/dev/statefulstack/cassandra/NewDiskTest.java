@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the start script makes of a disk, with stand-ins for the programs that it calls. CassandraNodesTest has real servers. */
+@Tag("exhaustive")
 class NewDiskTest {
     private static final String FIRST = "cassandra-0.cassandra-headless.production.svc.cluster.local";
     private static final String SECOND = "cassandra-1.cassandra-headless.production.svc.cluster.local";

@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.Samples;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -81,6 +82,10 @@ class CatalogueTest {
         return rows;
     }
 
+    static List<Row> sampleOfRows() throws IOException {
+        return Samples.of(rows());
+    }
+
     @ParameterizedTest
     @MethodSource("rows")
     void theVerdictsAreThoseOfTheRow(Row row) {
@@ -92,7 +97,7 @@ class CatalogueTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rows")
+    @MethodSource("sampleOfRows")
     void everyVerdictHasItsPlaceInBothVersions(Row row) {
         for (Verdict verdict : row.change().verdicts()) {
             Pair object = verdict.spot().object();
@@ -110,7 +115,7 @@ class CatalogueTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rows")
+    @MethodSource("sampleOfRows")
     void whatIsRejectedOrRiskySaysWhatToDo(Row row) {
         for (Verdict verdict : row.change().verdicts()) {
             if (Effect.FAILING.contains(verdict.effect())) {
@@ -123,7 +128,7 @@ class CatalogueTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rows")
+    @MethodSource("sampleOfRows")
     void theWorstComesFirst(Row row) {
         List<Effect> effects =
                 row.change().verdicts().stream().map(Verdict::effect).toList();
@@ -131,7 +136,7 @@ class CatalogueTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rows")
+    @MethodSource("sampleOfRows")
     void nothingChangesFromAVersionToItself(Row row) {
         for (String version : List.of("old.yaml", "new.yaml")) {
             Path file = FOLDER.resolve(row.name()).resolve(version);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
+import dev.statefulstack.Samples;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
@@ -52,7 +53,7 @@ class OldClustersTest {
     void anOldClusterTakesTodaysManifests(String commit) throws IOException {
         Map<String, String> released = ReleasedManifests.of(commit);
         List<String> dangers = new ArrayList<>();
-        for (Map.Entry<String, String> old : released.entrySet()) {
+        for (Map.Entry<String, String> old : Samples.of(released.entrySet())) {
             for (Verdict verdict : change(old).of(Set.of(Effect.REJECTED, Effect.AT_RISK))) {
                 if (!KNOWN.containsKey(verdict.id())) {
                     dangers.add(old.getKey() + ": " + verdict.id() + " " + verdict.spot() + " " + verdict.what());
@@ -67,7 +68,8 @@ class OldClustersTest {
     @ParameterizedTest
     @MethodSource("commits")
     void anUpgradeDeletesNothingThatNeedsConsent(String commit) throws IOException {
-        for (Map.Entry<String, String> old : ReleasedManifests.of(commit).entrySet()) {
+        for (Map.Entry<String, String> old :
+                Samples.of(ReleasedManifests.of(commit).entrySet())) {
             String[] place = old.getKey().split("/", -1);
             Change change = Changes.between(
                     Snapshot.ofCluster(List.of(old.getValue())),
@@ -90,7 +92,8 @@ class OldClustersTest {
     void theChangelogSaysWhyPodsRestart(String commit) throws IOException {
         Set<String> unexplained = new TreeSet<>();
         Map<String, String> rows = rows(Files.readString(Path.of("CHANGELOG.md")), commit);
-        for (Map.Entry<String, String> old : ReleasedManifests.of(commit).entrySet()) {
+        for (Map.Entry<String, String> old :
+                Samples.of(ReleasedManifests.of(commit).entrySet())) {
             // The cases of monitoring are named after their systems.
             String system = old.getKey().replace("monitoring/", "").replaceAll("[/-].*", "");
             for (String field : restarting(change(old))) {

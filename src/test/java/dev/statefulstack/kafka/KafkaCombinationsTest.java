@@ -4,6 +4,7 @@ import static dev.statefulstack.BadInput.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.BadInput;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
@@ -28,8 +29,12 @@ class KafkaCombinationsTest {
                 .map(entry -> Arguments.of(entry.getKey(), entry.getValue()));
     }
 
+    static List<Arguments> sampleOfLegal() {
+        return Samples.of(legal().toList());
+    }
+
     @ParameterizedTest
-    @MethodSource("legal")
+    @MethodSource("sampleOfLegal")
     void validCombinationsWorkWithMetricsAndExternalAccess(String name, KafkaStack stack) {
         KafkaStack more = stack.metrics(KafkaMetrics.agent("example.com/jmx:1.0.1", "/agent.jar"))
                 .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
@@ -45,6 +50,10 @@ class KafkaCombinationsTest {
                 .flatMap(topology -> KafkaCombinations.images().values().stream()
                         .map(image -> topology.apply(production).image(image)))
                 .flatMap(KafkaCombinationsTest::illegal);
+    }
+
+    static List<BadInput> sampleOfIllegal() {
+        return Samples.of(illegal().toList());
     }
 
     private static Stream<BadInput> illegal(KafkaStack stack) {
@@ -94,7 +103,7 @@ class KafkaCombinationsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("illegal")
+    @MethodSource("sampleOfIllegal")
     void invalidCombinationsAreExplained(BadInput combination) {
         combination.isFoundAt("KafkaCombinationsTest\\.java:\\d+");
     }
@@ -117,7 +126,7 @@ class KafkaCombinationsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("legal")
+    @MethodSource("sampleOfLegal")
     void aListenerMayHaveSettingsThatItReads(String name, KafkaStack stack) {
         Map<String, String> settings = Map.of(
                 "listener.name.client.max.connections", "100", "listener.name.controller.max.connections", "100");

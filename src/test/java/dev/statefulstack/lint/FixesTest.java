@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who writes YAML by hand is told what to change there, and who has a stack is told what to say in Java. */
@@ -80,6 +81,7 @@ class FixesTest {
 
     /** The texts of every class that reports on manifests, in every branch of it, whether an example reaches it or not. */
     @Test
+    @Tag("exhaustive")
     void findingsInThirdPartyManifestsDoNotMentionStacks() throws IOException {
         List<String> fixInJava = new ArrayList<>();
         for (Rule rule : StatefulStack.lint().rules()) {

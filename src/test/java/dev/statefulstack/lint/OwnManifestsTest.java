@@ -3,6 +3,7 @@ package dev.statefulstack.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Golden;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Severity;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What is made here passes the rules for what others make. */
 class OwnManifestsTest {
     static List<Path> goldens() throws IOException {
-        return Golden.files();
+        return Samples.of(Golden.files());
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +41,7 @@ class ProtectiveSettingsTest {
 
     @ParameterizedTest
     @MethodSource("systems")
+    @Tag("exhaustive")
     void eachRemovedSettingHasAFindingOrAReason(String system) throws IOException {
         StackSettings settings = settingsOf(system);
         List<String> before = findings(settings.without(""));

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** With mvn -T, the goals of several modules run in one JVM at the same time. */
 @Isolated
+@Tag("exhaustive")
 class ParallelBuildTest {
     @Test
     void printedYamlStaysOutOfTheWarningsOfAnotherModule() throws Exception {

@@ -80,49 +80,15 @@ class DevelopmentNodesTest {
     }
 
     @Test
-    void theOtherSystemsBecomeReadyAndServersUseTheirSettings() throws IOException {
-        String property = "-Dshop.team=data";
-        String printProperties = "-XshowSettings:properties";
-        try (Scenario scenario = new Scenario("cassandra", "etcd", "zookeeper", "kafka", "elasticsearch")) {
+    void theOtherSystemsBecomeReady() throws IOException {
+        try (Scenario scenario = new Scenario("cassandra", "etcd", "zookeeper")) {
             Environment environment = Environment.only(
                     StatefulStack.cassandra("cassandra")
                             .namespace(Namespace.NAME)
-                            .replicas(3)
-                            .jvmOption(property),
-                    StatefulStack.etcd("etcd")
-                            .namespace(Namespace.NAME)
-                            .bootstrapped()
-                            .config("max-request-bytes", "2000")
-                            .config("feature-gates", "CompactHashCheck=true")
-                            .config("corrupt-check-time", "1h30m"),
-                    StatefulStack.kafka("kafka")
-                            .namespace(Namespace.NAME)
-                            .jvmOption(property)
-                            .jvmOption(printProperties),
-                    StatefulStack.elasticsearch("search")
-                            .namespace(Namespace.NAME)
-                            .insecure()
-                            .jvmOption(property),
-                    StatefulStack.zookeeper("zk")
-                            .namespace(Namespace.NAME)
-                            .replicas(3)
-                            .config("tickTime", "3000")
-                            .config("maxSessionTimeout", "77000")
-                            .config("4lw.commands.whitelist", "srvr,ruok,mntr,conf")
-                            .jvmOption(property)
-                            .jvmOption(printProperties));
-            start(scenario, environment, "cassandra", "etcd", "kafka", "search", "zk");
-
-            String kubectl = "kubectl -n production ";
-            assertThat(scenario.type(kubectl + "exec zk-0 -- sh -c 'echo conf | nc localhost 2181'"))
-                    .contains("tickTime=3000", "maxSessionTimeout=77000");
-            assertThat(scenario.run(kubectl + "exec etcd-0 -- etcdctl put key " + "x".repeat(3000))
-                            .err())
-                    .contains("request is too large");
-            assertThat(scenario.type(kubectl + "logs etcd-0")).contains("1h30m0s", "\"initial-corrupt-check\":true");
-            for (String pod : List.of("zk-0", "kafka-0", "search-0", "cassandra-0")) {
-                assertThat(scenario.type(kubectl + "logs " + pod)).as(pod).containsPattern("shop\\.team ?= ?data");
-            }
+                            .replicas(3),
+                    StatefulStack.etcd("etcd").namespace(Namespace.NAME).bootstrapped(),
+                    StatefulStack.zookeeper("zk").namespace(Namespace.NAME).replicas(3));
+            start(scenario, environment, "cassandra", "etcd", "zk");
             assertThat(scenario.doctor().exitCode()).isZero();
         }
     }

@@ -25,8 +25,11 @@ class EtcdNodesTest {
 
     @Test
     void noAcknowledgedWriteIsLost() throws IOException {
-        EtcdStack orders = Refusals.withTestClients(
-                StatefulStack.etcd("etcd").namespace("production").secure().login("orders"));
+        EtcdStack orders = Refusals.withTestClients(StatefulStack.etcd("etcd")
+                .namespace("production")
+                .secure()
+                .login("orders")
+                .config("max-request-bytes", "20000"));
         EtcdStack both = orders.login("orders", Grant.write("shared")).login("mailer", Grant.read("orders"));
         try (Scenario scenario = new Scenario("etcd")) {
             startMembers(scenario, both.yaml());
@@ -35,6 +38,11 @@ class EtcdNodesTest {
             User mailer = new User(scenario, client, "mailer");
             scenario.keepWriting(number -> writer.ask("put", "/orders/" + number), () -> keys(scenario));
             scenario.secrets("--renew", both.yaml(), "etcd-tls");
+            scenario.eventually(
+                    "the setting limits a request",
+                    () -> assertThat(scenario.run(ETCDCTL + "put large " + "x".repeat(30_000))
+                                    .err())
+                            .contains("request is too large"));
             Runnable reads = () -> mailer.ask("range", "/orders/a");
             new Refusals(scenario, "etcd")
                     .clients(2379)

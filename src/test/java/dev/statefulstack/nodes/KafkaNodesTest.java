@@ -30,7 +30,11 @@ class KafkaNodesTest {
     @Test
     void noAcknowledgedWriteIsLostWhenSecure() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
-            scenario.start(SECURE.yaml());
+            scenario.start(SECURE.jvmOption("-Dshop.team=data")
+                    .jvmOption("-XshowSettings:properties")
+                    .yaml());
+            assertThat(scenario.type("kubectl -n production logs kafka-0 -c kafka"))
+                    .contains("shop.team = data");
             Client orders = login(scenario, "orders");
             Client mailer = login(scenario, "mailer");
             keepWriting(scenario, orders);

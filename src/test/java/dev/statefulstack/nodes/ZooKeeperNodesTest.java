@@ -216,7 +216,16 @@ class ZooKeeperNodesTest {
     @Tag("release")
     void tlsAloneNeedsNoClientCertificate() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
-            scenario.start(THREE.replicas(1).tls("zookeeper-tls").yaml());
+            scenario.start(THREE.replicas(1)
+                    .tls("zookeeper-tls")
+                    .config("tickTime", "3000")
+                    .config("maxSessionTimeout", "77000")
+                    .config("4lw.commands.whitelist", "srvr,ruok,mntr,conf")
+                    .jvmOption("-Dshop.team=data")
+                    .jvmOption("-XshowSettings:properties")
+                    .yaml());
+            assertThat(inPod(scenario, "zookeeper-0", "conf")).contains("tickTime=3000", "maxSessionTimeout=77000");
+            assertThat(scenario.type("kubectl -n production logs zookeeper-0")).contains("shop.team = data");
             assertThat(scenario.type(Pages.block("zookeeper", "zkCli.sh").replace("/orders", "/")))
                     .contains("anyone");
             Client plaintext = scenario.client("zookeeper");

@@ -99,6 +99,7 @@ class PackedCommandTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theSingleFileProgramNeedsThisJarAlone() throws Exception {
         Path jar = only(unpacked.resolve("lib"), ".jar");
 
@@ -130,6 +131,7 @@ class PackedCommandTest {
 
     /** The launcher hides its output, so a failure would only show as a slower start. */
     @Test
+    @Tag("exhaustive")
     void theScriptForTheClassArchiveGeneratesAndLints() throws Exception {
         Processes.Result result = statefulstack(
                 Path.of(System.getProperty("java.home")),
@@ -142,6 +144,7 @@ class PackedCommandTest {
 
     @ParameterizedTest
     @CsvSource({"-Dunrelated=1, Using Serial", "-XX:+UseParallelGC, Using Parallel"})
+    @Tag("exhaustive")
     void lintUsesTheSerialCollectorUnlessTheUserChoosesOne(String option, String logged) throws Exception {
         Files.writeString(
                 folder.resolve("etcd.yaml"),

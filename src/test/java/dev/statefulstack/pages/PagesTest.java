@@ -3,6 +3,7 @@ package dev.statefulstack.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Golden;
+import dev.statefulstack.Samples;
 import dev.statefulstack.lint.RulePairs;
 import dev.statefulstack.pages.Page.Block;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class PagesTest {
     }
 
     static List<Page> pagesWithStatements() {
-        return Page.all().stream().filter(Page::hasStatements).toList();
+        return Samples.of(Page.all().stream().filter(Page::hasStatements).toList());
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the gate's script in local processes. Each pod has its own loopback address, and its server only opens a port. */
 @EnabledOnOs(OS.LINUX)
+@Tag("exhaustive")
 class BootstrapGateTest {
     private static final String SYSTEM = """
             volume=$VOLUME gate_port=%d server_port=%d votes=%s groups=(%s)

@@ -2,6 +2,7 @@ package dev.statefulstack.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,12 @@ class EveryExampleTest {
         return ExampleScripts.all();
     }
 
+    static List<Path> sampleOfScripts() throws IOException {
+        return Samples.of(scripts());
+    }
+
     @ParameterizedTest
-    @MethodSource("scripts")
+    @MethodSource("sampleOfScripts")
     void anExampleRunsWithoutAWarning(Path script) throws IOException {
         ExampleScripts.Result result = ExampleScripts.run(script);
 

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same stack gives the same bytes in any JVM, locale and time zone. */
+@Tag("exhaustive")
 class DeterminismTest {
     /** Prints one stack, with what is likely to differ: maps without an order, and letters that locales treat apart. */
     public static final class Printer {

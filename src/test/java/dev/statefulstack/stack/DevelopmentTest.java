@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
@@ -41,7 +42,7 @@ class DevelopmentTest {
 
     /** All systems, including their cases with every option. */
     static Stream<Named<StackBase<?>>> goldenCases() throws ReflectiveOperationException {
-        return Golden.all().entrySet().stream().map(each -> Named.of(each.getKey(), each.getValue()));
+        return Samples.of(Golden.all().entrySet()).stream().map(each -> Named.of(each.getKey(), each.getValue()));
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RequirementsTest {
@@ -221,6 +222,7 @@ class RequirementsTest {
 
     /** Whoever adds a Secret to a system says which keys it has, or the list is of no use. */
     @Test
+    @Tag("exhaustive")
     void theSecretsOfEverySystemHaveKeys() throws ReflectiveOperationException {
         Set<String> without = new TreeSet<>();
         int secrets = 0;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.statefulstack.Golden;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
@@ -155,7 +156,7 @@ class SharedOptionsTest {
     @Test
     void everyImageOfEveryStackComesFromTheRegistry() throws ReflectiveOperationException {
         SoftAssertions softly = new SoftAssertions();
-        for (Map.Entry<String, StackBase<?>> golden : Golden.all().entrySet()) {
+        for (Map.Entry<String, StackBase<?>> golden : Samples.of(Golden.all().entrySet())) {
             Environment environment = Environment.only(golden.getValue());
             Environment mirrored = environment.registry("harbor.example.com/hub");
             Map<String, String> sources = new TreeMap<>(mirrored.manifests().images());
@@ -175,7 +176,7 @@ class SharedOptionsTest {
     @Test
     void onOpenShiftNoUserIdIsSetOrRequired() throws ReflectiveOperationException {
         SoftAssertions softly = new SoftAssertions();
-        for (Map.Entry<String, StackBase<?>> golden : Golden.all().entrySet()) {
+        for (Map.Entry<String, StackBase<?>> golden : Samples.of(Golden.all().entrySet())) {
             Environment environment = Environment.only(golden.getValue());
             String yaml = environment.openShift().yaml();
             softly.assertThat(yaml)

@@ -7,6 +7,7 @@ import static dev.statefulstack.sweep.Procedure.rotate;
 import static dev.statefulstack.sweep.Procedure.switchover;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Applier;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * </ul>
  */
 class FaultSweepTest {
-    private static final int SAMPLE = Integer.getInteger("sweep.sample", 5);
+    private static final int SAMPLE = Integer.getInteger("sweep.sample", Samples.size(1, 5));
     private static final long SEED = Long.getLong("sweep.seed", 1);
 
     private static final EtcdStack ETCD =

@@ -11,6 +11,7 @@ import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+@Tag("exhaustive")
 class SuspensionTest {
     private static ObjectNode reconciler(SimulatedCluster cluster) {
         return cluster.store.objects.getOrDefault("application/shop", cluster.store.objects.get("kustomization/shop"));

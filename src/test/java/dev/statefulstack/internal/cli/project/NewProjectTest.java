@@ -3,6 +3,7 @@ package dev.statefulstack.internal.cli.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
+import dev.statefulstack.Samples;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -53,8 +54,12 @@ class NewProjectTest {
         return Systems.WITH_STACKS.stream();
     }
 
+    static List<Systems.Known> sampleOfSystems() {
+        return Samples.of(systems().toList());
+    }
+
     @ParameterizedTest
-    @MethodSource("systems")
+    @MethodSource("sampleOfSystems")
     void eachSystemHasAProjectWithItsManifests(Systems.Known system) throws IOException {
         Path folder = temporary.resolve("my platform");
 

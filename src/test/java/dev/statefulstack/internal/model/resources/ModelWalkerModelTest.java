@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueSerializer;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.StringNode;
 
 /** Compares the walker with Jackson over every class of fabric8's model. */
+@Tag("exhaustive")
 class ModelWalkerModelTest {
     private static final String MODEL = "io.fabric8.kubernetes.api.model.";
 

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +127,7 @@ class CertificatesTest {
     /** Kafka reloads the clients' certificate, and must restart for the members'. */
     @ParameterizedTest
     @CsvSource({"db-tls, " + RELOAD, "db-members, restart db"})
+    @Tag("exhaustive")
     void aRunThatIsKilledAfterAnyWriteIsCompletedByTheNext(String name, String delivery) {
         String secret = "shop/" + name;
         // The certificates of another cluster domain lack this one's names.

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The arguments and streams of the commands, in a process whose kubectl runs a pod's program on this machine. */
+@Tag("exhaustive")
 class DailyCommandsTest {
     private static final String KUBECTL = """
             #!/bin/bash

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -166,6 +167,7 @@ class StatusTest {
     /** A StatefulSet's status can be older than the list of pods. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("troubles")
+    @Tag("exhaustive")
     void askingBeforeThePodsAreKnownShowsTheSame(String what, UnaryOperator<RunningShop> change, String[] printed) {
         troubleFailsTheExitCode(what, each -> change.apply(each.settled()), printed);
     }

@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -269,6 +270,7 @@ class AskServersTest {
 
     /** With a program in the place of kubectl: one question hangs, one has no program, and one is answered. */
     @Test
+    @Tag("exhaustive")
     void aServerThatHangsIsLeftBehind(@TempDir Path folder) throws Exception {
         AnyStack etcd = StatefulStack.etcd("etcd").namespace("production").replicas(1);
         Files.writeString(folder.resolve("state.yaml"), running(etcd));

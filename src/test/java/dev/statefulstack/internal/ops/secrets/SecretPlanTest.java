@@ -37,6 +37,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class SecretPlanTest {
 
     /** The stacks know their needs from their options; the command sees only manifests. */
     @Test
+    @Tag("exhaustive")
     void manifestsShowAllThatTheStacksRequire() throws Exception {
         List<StackBase<?>> stacks = new ArrayList<>(Golden.all().values());
         stacks.add(StatefulStack.postgresql("db").namespace("a").tls("t").clusterDomain("eu.example"));

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.systems.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
+import dev.statefulstack.Samples;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.lint.Lint;
 import java.io.ByteArrayOutputStream;
@@ -692,9 +693,13 @@ class ImportTest {
         return all.stream();
     }
 
+    static List<Path> sampleOfGolden() throws IOException {
+        return Samples.of(golden().toList());
+    }
+
     /** Where something is missing, a comment says so. */
     @ParameterizedTest
-    @MethodSource("golden")
+    @MethodSource("sampleOfGolden")
     void theManifestsOfAStackComeBack(Path file) throws IOException {
         String yaml = Files.readString(file);
         String made = made(yaml);

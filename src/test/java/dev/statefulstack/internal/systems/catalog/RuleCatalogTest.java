@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rule that is missing from the catalog could not be looked up. */
@@ -33,6 +34,7 @@ class RuleCatalogTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void containsEveryRuleConstant() {
         Set<String> ids = new TreeSet<>();
         for (JavaClass type : new ClassFileImporter()

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Letters in texts, in names of files and in arguments, where the locale has none but ASCII's. */
+@Tag("exhaustive")
 class LocaleTest {
     private static final String SET = """
             apiVersion: apps/v1

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.text.redact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Samples;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.tree.Position;
@@ -207,7 +208,7 @@ class RedactorTest {
                 "Bearer ",
                 ").arg(");
         Random random = new Random(1);
-        for (int round = 0; round < 30_000; round++) {
+        for (int round = 0; round < Samples.size(3_000, 30_000); round++) {
             StringBuilder builder = new StringBuilder();
             random.ints(1 + random.nextInt(10), 0, parts.size()).forEach(part -> builder.append(parts.get(part)));
             String text = builder.toString();

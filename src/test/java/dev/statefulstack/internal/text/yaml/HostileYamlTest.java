@@ -11,6 +11,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Texts that are made to hang, exhaust or break a reader. The times are far above what is needed. */
@@ -77,6 +78,7 @@ class HostileYamlTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theLargestFilesTakeSeconds() {
         // A reader whose time grew faster than the size would need hours for this part of the limit.
         int size = YamlReader.maxBytes() / 16;
@@ -88,11 +90,13 @@ class HostileYamlTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aHundredThousandDoublesAreReportedAHundredTimes() {
         assertThat(problems("a: 1\n".repeat(100_000))).hasSize(Limits.PROBLEMS + 1);
     }
 
     @Test
+    @Tag("exhaustive")
     void aHundredThousandKeysAreFoundInLinearTime() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 100_000; i++) {
