@@ -1,5 +1,6 @@
 package dev.statefulstack.sequence;
 
+import java.util.TreeMap;
 import dev.statefulstack.sequence.Event.Incident;
 import dev.statefulstack.sequence.Subject.Setting;
 import java.util.ArrayList;
@@ -17,7 +18,10 @@ import java.util.SplittableRandom;
  * </ol>
  */
 public final class Generator {
-    private final SplittableRandom random;
+    /** The risks that the user accepts, by the edit that has them. */
+private static final Map<String, String> RISKS = new TreeMap<>(Map.of("bucket=", "backup-location-changed", "factor=", "kafka-replication-factor-changed", "zk replicas=", "sts-even-voters"));
+
+private final SplittableRandom random;
     private final List<Declaration> script = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
 
@@ -97,11 +101,7 @@ public final class Generator {
 
     private void apply(String only, int percentInterrupted) {
         Command command = Command.parse("apply " + only);
-        if (events.stream()
-                .anyMatch(event ->
-                        event instanceof Event.Edit edit && edit.setting().matches("bucket|factor"))) {
-            command = command.with("--accept-risk backup-location-changed,kafka-replication-factor-changed");
-        }
+        for (String edit : RISKS.keySet()) { if (events.stream().anyMatch(event -> event.toString().contains(edit))) { command = command.with("--accept-risk " + RISKS.get(edit)); } }
         if (chance(10)) {
             // Without the flags, a procedure pauses by itself.
             run(command, 0, writes);

@@ -82,7 +82,7 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
                     List.of(),
                     Subject::zookeeper,
                     setting("version", 5, "3.9.6", "3.9.7"),
-                    setting("replicas", 10, "3", "5")));
+                    setting("replicas", 14, "3", "4")));
 
     static Subject named(String name) {
         return ALL.stream()

@@ -62,7 +62,7 @@ final class Membership {
     String answer(String pod, String command) {
         if (command.contains("member list")) {
             return voters.keySet().stream()
-                    .map(voter -> "id%s, %s, http://%s.etcd-headless.shop.svc.cluster.local:2380\n"
+                    .map(voter -> "id%s, %s, http://%s.etcd-headless.shop.svc.cluster.local:2380, , false\n"
                             .formatted(
                                     voter.substring("etcd-".length()),
                                     voters.get(voter) ? "started, " + voter : "unstarted, ",

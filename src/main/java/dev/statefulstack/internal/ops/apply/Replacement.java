@@ -28,6 +28,10 @@ final class Replacement {
 
     private static final String LOSS = "loss";
 
+/** The note of another member, whose replacement continues after this one. */
+private static final String POSTPONED = "postponed";
+
+
     private final Session session;
     private final RunningStack stack;
     private final String pod;
@@ -109,13 +113,33 @@ final class Replacement {
             }
             console.say("the earlier replacement had finished, so this is a new one");
             old.clear();
-        } else if (!other.isEmpty()) {
+        } else if (!other.isEmpty() && mustPrecede(other)) {
+console.say("the replacement of " + other + " needs " + pod + ", so it continues afterwards");
+console.remember(POSTPONED, console.recall(MEMBER));
+} else if (!other.isEmpty()) {
             settle(session, stack, pod);
         }
         rebuild(claim -> true, "");
     }
 
-    private void rebuild(Predicate<Document> isDiscarded, String ignored) {
+    /**
+ * Whether this member is down while the other still runs on a terminating PVC. That replacement can be neither abandoned nor finished
+ * now, but its member has all its data.
+ */
+private boolean mustPrecede(String other) {
+LiveStack now = stack.now();
+if (checks.member(now).isReady() || now.member(other).filter(LiveStack.Member::isReady).isEmpty()) { return false; }
+Replacement earlier = new Replacement(session, stack, other);
+return earlier.postponed().isEmpty() && earlier.volumes.claims().stream().anyMatch(Members::isTerminating);
+}
+
+/** Returns the note of the replacement that waits for this one; empty for none. */
+private String postponed() {
+String note = console.recall(POSTPONED);
+return note.startsWith(pod + "\n") ? "" : note;
+}
+
+private void rebuild(Predicate<Document> isDiscarded, String ignored) {
         List<Document> claims = volumes.claims().stream().filter(isDiscarded).toList();
         if (old.isEmpty() || !claims.isEmpty()) {
             session.hadWork();
@@ -129,7 +153,10 @@ final class Replacement {
 
     private void close(boolean keepsVolumes) {
         old.values().forEach(volume -> volumes.release(volume, keepsVolumes));
-        notes(session, stack).delete();
+if (postponed().isEmpty()) { notes(session, stack).delete(); } else {
+console.remember(MEMBER, postponed());
+console.remember(LOSS, "");
+settle(session, stack, ""); }
     }
 
     private void load() {
