@@ -1,12 +1,12 @@
 package dev.statefulstack.sequence;
 
-import java.util.TreeMap;
 import dev.statefulstack.sequence.Event.Incident;
 import dev.statefulstack.sequence.Subject.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /**
  * Makes a sequence from a seed, without looking at a cluster:
@@ -19,9 +19,15 @@ import java.util.SplittableRandom;
  */
 public final class Generator {
     /** The risks that the user accepts, by the edit that has them. */
-private static final Map<String, String> RISKS = new TreeMap<>(Map.of("bucket=", "backup-location-changed", "factor=", "kafka-replication-factor-changed", "zk replicas=", "sts-even-voters"));
+    private static final Map<String, String> RISKS = new TreeMap<>(Map.of(
+            "bucket=",
+            "backup-location-changed",
+            "factor=",
+            "kafka-replication-factor-changed",
+            "zk replicas=",
+            "sts-even-voters"));
 
-private final SplittableRandom random;
+    private final SplittableRandom random;
     private final List<Declaration> script = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
 
@@ -101,7 +107,11 @@ private final SplittableRandom random;
 
     private void apply(String only, int percentInterrupted) {
         Command command = Command.parse("apply " + only);
-        for (String edit : RISKS.keySet()) { if (events.stream().anyMatch(event -> event.toString().contains(edit))) { command = command.with("--accept-risk " + RISKS.get(edit)); } }
+        for (String edit : RISKS.keySet()) {
+            if (events.stream().anyMatch(event -> event.toString().contains(edit))) {
+                command = command.with("--accept-risk " + RISKS.get(edit));
+            }
+        }
         if (chance(10)) {
             // Without the flags, a procedure pauses by itself.
             run(command, 0, writes);

@@ -35,7 +35,7 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
                     "db",
                     List.of("switchover db", "secrets --rotate db:password"),
                     Subject::postgresql,
-                    setting("version", 55, "17.12", "18.7"),
+                    setting("version", 75, "17.12", "18.7"),
                     setting("replicas", 10, "3", "2", "4"),
                     BUCKET),
             of(
@@ -43,7 +43,7 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
                     List.of("rebalance kafka"),
                     Subject::kafka,
                     setting("version", 10, "4.3.2", "4.4.0", "4.2.0"),
-                    setting("brokers", 30, "2", "1", "0"),
+                    setting("brokers", 40, "2", "1", "0"),
                     setting("factor", 20, "3", "1")),
             of(
                     "etcd",

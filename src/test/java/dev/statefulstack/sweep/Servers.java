@@ -165,7 +165,8 @@ final class Servers {
                     .filter(other -> other.matches(set + "-[0-9]+") && !membership.hasLeft(other))
                     .count();
             boolean missesMember = members < Integer.parseInt(command.substring("health ".length()));
-            return SimulatedCluster.ok(cutOff.contains(name) || missesMember ? "degraded" : "fine");
+            return SimulatedCluster.ok(
+                    cutOff.contains(name) || membership.hasLeft(name) || missesMember ? "degraded" : "fine");
         }
         Kube.Result ofLeader = leaders.exec(name, command);
         if (ofLeader != null) {

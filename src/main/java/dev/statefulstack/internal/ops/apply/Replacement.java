@@ -28,9 +28,8 @@ final class Replacement {
 
     private static final String LOSS = "loss";
 
-/** The note of another member, whose replacement continues after this one. */
-private static final String POSTPONED = "postponed";
-
+    /** The note of another member, whose replacement continues after this one. */
+    private static final String POSTPONED = "postponed";
 
     private final Session session;
     private final RunningStack stack;
@@ -114,32 +113,36 @@ private static final String POSTPONED = "postponed";
             console.say("the earlier replacement had finished, so this is a new one");
             old.clear();
         } else if (!other.isEmpty() && mustPrecede(other)) {
-console.say("the replacement of " + other + " needs " + pod + ", so it continues afterwards");
-console.remember(POSTPONED, console.recall(MEMBER));
-} else if (!other.isEmpty()) {
+            console.say("the replacement of " + other + " needs " + pod + ", so it continues afterwards");
+            console.remember(POSTPONED, console.recall(MEMBER));
+        } else if (!other.isEmpty()) {
             settle(session, stack, pod);
         }
         rebuild(claim -> true, "");
     }
 
     /**
- * Whether this member is down while the other still runs on a terminating PVC. That replacement can be neither abandoned nor finished
- * now, but its member has all its data.
- */
-private boolean mustPrecede(String other) {
-LiveStack now = stack.now();
-if (checks.member(now).isReady() || now.member(other).filter(LiveStack.Member::isReady).isEmpty()) { return false; }
-Replacement earlier = new Replacement(session, stack, other);
-return earlier.postponed().isEmpty() && earlier.volumes.claims().stream().anyMatch(Members::isTerminating);
-}
+     * Whether this member is down while the other still runs on a terminating PVC. That replacement can be neither abandoned nor finished
+     * now, but its member has all its data.
+     */
+    private boolean mustPrecede(String other) {
+        LiveStack now = stack.now();
+        if (checks.member(now).isReady()
+                || now.member(other).filter(LiveStack.Member::isReady).isEmpty()) {
+            return false;
+        }
+        Replacement earlier = new Replacement(session, stack, other);
+        return earlier.postponed().isEmpty()
+                && earlier.volumes.claims().stream().anyMatch(Members::isTerminating);
+    }
 
-/** Returns the note of the replacement that waits for this one; empty for none. */
-private String postponed() {
-String note = console.recall(POSTPONED);
-return note.startsWith(pod + "\n") ? "" : note;
-}
+    /** Returns the note of the replacement that waits for this one; empty for none. */
+    private String postponed() {
+        String note = console.recall(POSTPONED);
+        return note.startsWith(pod + "\n") ? "" : note;
+    }
 
-private void rebuild(Predicate<Document> isDiscarded, String ignored) {
+    private void rebuild(Predicate<Document> isDiscarded, String ignored) {
         List<Document> claims = volumes.claims().stream().filter(isDiscarded).toList();
         if (old.isEmpty() || !claims.isEmpty()) {
             session.hadWork();
@@ -153,10 +156,13 @@ private void rebuild(Predicate<Document> isDiscarded, String ignored) {
 
     private void close(boolean keepsVolumes) {
         old.values().forEach(volume -> volumes.release(volume, keepsVolumes));
-if (postponed().isEmpty()) { notes(session, stack).delete(); } else {
-console.remember(MEMBER, postponed());
-console.remember(LOSS, "");
-settle(session, stack, ""); }
+        if (postponed().isEmpty()) {
+            notes(session, stack).delete();
+        } else {
+            console.remember(MEMBER, postponed());
+            console.remember(LOSS, "");
+            settle(session, stack, "");
+        }
     }
 
     private void load() {

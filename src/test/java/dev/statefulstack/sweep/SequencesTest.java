@@ -1,0 +1,89 @@
+package dev.statefulstack.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.statefulstack.Samples;
+import dev.statefulstack.sequence.Generator;
+import dev.statefulstack.sequence.Invariant;
+import dev.statefulstack.sequence.Sequence;
+import dev.statefulstack.sequence.Trial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Plays sequences of changes, interruptions and reactions on one installation, in the manner of Acto (SOSP 2023), and checks each
+ * {@link Invariant}.
+ */
+class SequencesTest {
+    private static final long FIRST_SEED = Long.getLong("sequences.seed", 1);
+    private static final int RELEASE_COUNT = 10_000;
+
+    static LongStream sample() {
+        return seeds(Integer.getInteger("sequences.count", Samples.size(1, 50)));
+    }
+
+    static LongStream all() {
+        return seeds(RELEASE_COUNT);
+    }
+
+    private static LongStream seeds(int count) {
+        String[] shard = System.getProperty("sequences.shard", "1/1").split("/", 2);
+        return LongStream.range(0, count)
+                .filter(i -> i % Integer.parseInt(shard[1]) + 1 == Integer.parseInt(shard[0]))
+                .map(i -> FIRST_SEED + i);
+    }
+
+    static List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/sequences"))) {
+            return files.filter(
+                            file -> file.getFileName().toString().matches(System.getProperty("sequences.only", ".*")))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    @Tag("exhaustive")
+    void aFixedSequenceBreaksNoInvariant(Path file) throws IOException {
+        Sequence sequence = Sequence.parse(Files.readString(file));
+
+        Trial trial = Trial.of(sequence, SimulatedInstallation::new);
+
+        assertThat(trial.violations()).as(trial::transcript).isEmpty();
+        assertThat(trial.played())
+                .as("each interruption and incident has happened")
+                .isEqualTo(sequence);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sample")
+    void aSampleOfSequencesBreaksNoInvariant(long seed) {
+        check(seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    @Tag("release")
+    void noSequenceBreaksAnInvariant(long seed) {
+        check(seed);
+    }
+
+    private static void check(long seed) {
+        Trial trial = Trial.of(Generator.sequence(seed), SimulatedInstallation::new);
+        for (Invariant broken : trial.violations().keySet()) {
+            Trial shrunk = trial.shrunk(broken);
+            fail(
+                    "seed %d breaks %s: %s%n%n%s%s",
+                    seed, broken, trial.violations().get(broken), shrunk.played(), shrunk.transcript());
+        }
+    }
+}
