@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.daily.Status;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -110,9 +113,33 @@ class UnfinishedOperationsTest {
     void theFormerManifestsBringBackADeletedStatefulSet() {
         Operator user = Operator.with(ZK).interrupts(applying(ZK.storage("20Gi")), "cascade=orphan");
 
+        Status status = status(user.cluster());
+        assertThat(status.isWell()).isFalse();
+        assertThat(status.text(false, ""))
+                .contains("an apply of shop/zk has not finished", "on 20Gi", "apply the former manifests");
         assertThat(user.finishes(applying(ZK)))
                 .contains("create StatefulSet shop/zk again")
                 .doesNotContain("+ zk");
+    }
+
+    @Test
+    void theCommandThatEndsAnOperationHasItsContextInJson() {
+        SimulatedCluster cluster = Operator.with(ZK)
+                .interrupts(Procedure.restart("", ""), "delete pod zk-2")
+                .cluster();
+
+        assertThat(Store.text(Store.JSON.readTree(status(cluster).json("a\"b")), "/stacks/0/problems/0"))
+                .endsWith("statefulstack restart zk -n shop --context 'a\"b'");
+    }
+
+    private static Status status(Kube kube) {
+        return Status.read(
+                kube,
+                Status.stacks(kube, "shop", Leaders.SYSTEMS),
+                List.of(),
+                new Status.Knowledge(Servers.DIAGNOSTICS, List.of()),
+                Kube.QUICK,
+                Instant.EPOCH);
     }
 
     @Test

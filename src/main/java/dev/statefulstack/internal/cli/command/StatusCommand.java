@@ -58,10 +58,12 @@ final class StatusCommand implements Callable<Integer> {
                     new Status.Knowledge(Systems.diagnostics(), Systems.changes()),
                     limit,
                     Instant.now());
-            commands.out.print(
-                    format == Format.JSON
-                            ? status.json()
-                            : status.text(input.hasName(), found.cluster().context()));
+            String context = found.cluster().context();
+            if (format == Format.JSON) {
+                commands.data.print(status.json(context));
+            } else {
+                commands.out.print(status.text(input.hasName(), context));
+            }
             return status.isWell() ? 0 : 1;
         });
     }

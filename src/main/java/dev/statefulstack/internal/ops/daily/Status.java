@@ -83,8 +83,8 @@ public final class Status {
         return new StatusText(now, context).of(stacks, withMembers);
     }
 
-    public String json() {
-        return StatusJson.of(stacks, isWell());
+    public String json(String context) {
+        return StatusJson.of(stacks, isWell(), context);
     }
 
     private static final class Reader {

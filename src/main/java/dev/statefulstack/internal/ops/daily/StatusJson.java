@@ -1,23 +1,28 @@
 package dev.statefulstack.internal.ops.daily;
 
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The status for programs. A value is null where a system has none, and the string {@code unknown} where a read has failed. */
 final class StatusJson {
     private StatusJson() {}
 
-    static String of(List<StackStatus> stacks, boolean isWell) {
+    static String of(List<StackStatus> stacks, boolean isWell, String context) {
         return Json.write(Json.object(
                 "healthy",
                 isWell,
                 "stacks",
-                stacks.stream().map(StatusJson::stack).toList()));
+                stacks.stream().map(each -> stack(each, context)).toList()));
     }
 
-    private static Object stack(StackStatus each) {
+    private static Object stack(StackStatus each, String context) {
+        List<Map<String, @Nullable Object>> drift = each.drift().json();
+        drift.forEach(entry -> entry.put("fix", KubectlText.inContext(context, String.valueOf(entry.get("fix")))));
         return Json.object(
                 "name",
                 each.stack().name(),
@@ -50,11 +55,13 @@ final class StatusJson {
                 "members",
                 each.members().stream().map(StatusJson::member).toList(),
                 "problems",
-                each.problems(),
+                each.problems().stream()
+                        .map(line -> KubectlText.inContext(context, line))
+                        .toList(),
                 "unknown",
                 each.unseen(),
                 "drift",
-                each.drift().json());
+                drift);
     }
 
     private static Object member(StackStatus.Member each) {

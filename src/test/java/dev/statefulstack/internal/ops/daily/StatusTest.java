@@ -64,7 +64,7 @@ class StatusTest {
     void jsonTellsNoValueFromAnUnknownOne() {
         shop.failing("exec db-0 .*-- df", new Kube.Result(1, "", "df: I/O error"));
 
-        assertThat(shop.status(shop.stacks(), NOW).json().replaceAll("\\s+", " "))
+        assertThat(shop.status(shop.stacks(), NOW).json("").replaceAll("\\s+", " "))
                 .startsWith("{ \"healthy\": false, \"stacks\": [ { \"name\": \"cache\", \"namespace\": \"shop\",")
                 .contains(
                         "\"state\": \"unknown\", \"ready\": 3, \"replicas\": 3, \"leader\": \"db-1\", \"lag\": 3200000,"
