@@ -129,11 +129,16 @@ public final class Generator {
     }
 
     private void run(Command command, int percentInterrupted, int length) {
-        events.add(new Event.Run(
-                command,
-                chance(percentInterrupted)
-                        ? new Interruption(pick(List.of(Interruption.Kind.values())), 1 + random.nextInt(length), "")
-                        : Interruption.NONE));
+        events.add(
+                new Event.Run(command, chance(percentInterrupted) ? interruption(command, length) : Interruption.NONE));
+    }
+
+    /** A quarter of those of {@code apply} strike between the servers' commands and the manifests, where the two disagree most. */
+    private Interruption interruption(Command command, int length) {
+        Interruption.Kind kind = pick(List.of(Interruption.Kind.values()));
+        return command.verb().equals("apply") && chance(25)
+                ? new Interruption(kind, 1, "apply statefulset")
+                : new Interruption(kind, 1 + random.nextInt(length), "");
     }
 
     private void incident() {
