@@ -30,12 +30,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** What {@code uses} promises for every system. */
+@Tag("exhaustive")
 class EveryServerTest {
     private static final ApplicationStack ORDERS = application("orders");
     private static final ApplicationStack MAILER = application("mailer");

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,10 +51,11 @@ class OldClustersTest {
 
     @ParameterizedTest
     @MethodSource("commits")
+    @Tag("exhaustive")
     void anOldClusterTakesTodaysManifests(String commit) throws IOException {
         Map<String, String> released = ReleasedManifests.of(commit);
         List<String> dangers = new ArrayList<>();
-        for (Map.Entry<String, String> old : Samples.of(released.entrySet())) {
+        for (Map.Entry<String, String> old : released.entrySet()) {
             for (Verdict verdict : change(old).of(Set.of(Effect.REJECTED, Effect.AT_RISK))) {
                 if (!KNOWN.containsKey(verdict.id())) {
                     dangers.add(old.getKey() + ": " + verdict.id() + " " + verdict.spot() + " " + verdict.what());
@@ -67,9 +69,9 @@ class OldClustersTest {
     /** Only a live plan has the risks of deletions. */
     @ParameterizedTest
     @MethodSource("commits")
+    @Tag("exhaustive")
     void anUpgradeDeletesNothingThatNeedsConsent(String commit) throws IOException {
-        for (Map.Entry<String, String> old :
-                Samples.of(ReleasedManifests.of(commit).entrySet())) {
+        for (Map.Entry<String, String> old : ReleasedManifests.of(commit).entrySet()) {
             String[] place = old.getKey().split("/", -1);
             Change change = Changes.between(
                     Snapshot.ofCluster(List.of(old.getValue())),

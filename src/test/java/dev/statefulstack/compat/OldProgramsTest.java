@@ -36,6 +36,7 @@ import org.yaml.snakeyaml.Yaml;
  * has. The only question is whether they compile, run and give manifests; findings may change. From 9945a91 on,
  * a folder has only what was new in its commit.
  */
+@Tag("exhaustive")
 class OldProgramsTest {
     private static final Path OLD = Path.of("src/test/compat");
 
@@ -47,7 +48,6 @@ class OldProgramsTest {
 
     @ParameterizedTest
     @CsvSource({"c81d2de, 90", "57a3b75, 90", "9c5050a, 90", "9945a91, 40", "6c90cb7, 15"})
-    @Tag("exhaustive")
     void programsCompileAndGiveManifests(String commit, int fewestStacks) throws Exception {
         Path classes = compile(files(OLD.resolve(commit).resolve("programs"), ".java"));
         List<String> failed = new ArrayList<>();
@@ -75,7 +75,6 @@ class OldProgramsTest {
 
     /** A script that several commits have runs once. Those in {@code invalid} have an error, for command lines that need one. */
     @Test
-    @Tag("exhaustive")
     void scriptsGiveManifests() throws IOException {
         Set<String> scripts = new LinkedHashSet<>();
         for (Path script : files(OLD, ".jsh")) {
@@ -99,7 +98,6 @@ class OldProgramsTest {
     /** The provider is compiled, {@code check} reads the folder as it was written then, and {@code generate} goes on with it. */
     @ParameterizedTest
     @ValueSource(strings = {"c81d2de", "57a3b75", "9c5050a", "9945a91", "6c90cb7"})
-    @Tag("exhaustive")
     void aRepositoryGoesOn(String commit) throws IOException {
         Path repository = copy(OLD.resolve(commit).resolve("platform-repo"));
         Path classes = compile(files(repository.resolve("src/main/java"), ".java"));

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What becomes of a script: the exit code, the documents, and what is said beside them. */
+@Tag("exhaustive")
 class ScriptRunnerTest {
     private static final String GOOD = "emit(StatefulStack.kafka(\"kafka\").namespace(\"production\"));\n";
 

@@ -194,6 +194,10 @@ class FaultSweepTest {
                 .filter(procedure -> procedure.name().matches(System.getProperty("sweep.only", ".*")));
     }
 
+    static List<Procedure> sampleOfProcedures() {
+        return Samples.of(procedures().toList());
+    }
+
     private static String stopped(AnyStack stack) {
         return stack.yaml().replace("\n  replicas: 3\n", "\n  replicas: 0\n");
     }
@@ -205,7 +209,7 @@ class FaultSweepTest {
     }
 
     @ParameterizedTest
-    @MethodSource("procedures")
+    @MethodSource("sampleOfProcedures")
     void aSampleOfFaultsBreaksNoInvariant(Procedure procedure) {
         check(procedure, SAMPLE);
     }

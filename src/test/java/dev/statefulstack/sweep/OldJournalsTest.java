@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What older CLIs have left unfinished continues. The objects of commit 9945a91a were recorded from a real control plane, and those of
  * 6c90cb7b from its simulated cluster.
  */
+@Tag("exhaustive")
 class OldJournalsTest {
     private static final Path RECORDED = Path.of("src/test/compat/9945a91/journals");
     private static final ZooKeeperStack ZK = StatefulStack.zookeeper("zk").namespace("shop");

@@ -3,7 +3,6 @@ package dev.statefulstack.internal.systems.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
-import dev.statefulstack.Samples;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.lint.Lint;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The printed scripts, and what they make when they run. */
+@Tag("exhaustive")
 class ImportTest {
     /** A set as Bitnami's charts label it. Arguments: name, system, members, image, variables. */
     private static final String RELEASE = """
@@ -186,7 +187,7 @@ class ImportTest {
                 .contains(".env(\"ZOO_INIT_LIMIT\", \"10\")")
                 .doesNotContain("ZOO_TICK_TIME");
         assertThat(script(release("a", "zookeeper", 3, image, "ZOO_HEAP_SIZE=2048", "ZOO_MAX_SESSION_TIMEOUT=90000")))
-                .contains(".env(\"ZK_SERVER_HEAP\", \"2048\")", "// - ZOO_MAX_SESSION_TIMEOUT=90000, ");
+                .contains(".env(\"ZK_SERVER_HEAP\", \"2048\")", ".config(\"maxSessionTimeout\", \"90000\")");
     }
 
     @Test
@@ -693,13 +694,9 @@ class ImportTest {
         return all.stream();
     }
 
-    static List<Path> sampleOfGolden() throws IOException {
-        return Samples.of(golden().toList());
-    }
-
     /** Where something is missing, a comment says so. */
     @ParameterizedTest
-    @MethodSource("sampleOfGolden")
+    @MethodSource("golden")
     void theManifestsOfAStackComeBack(Path file) throws IOException {
         String yaml = Files.readString(file);
         String made = made(yaml);
