@@ -34,7 +34,8 @@ class RabbitMqPlanTest {
     void anotherLineThatWasChangedByHandNeedsARestart() {
         String yaml = THREE.yaml();
         assertThat(commands(yaml, yaml.replace("absolute = 2048MiB", "absolute = 4096MiB")))
-                .contains("kubectl -n production rollout restart statefulset/rabbitmq");
+                .contains(
+                        "kubectl -n production rollout restart statefulset/rabbitmq --field-manager=flux-client-side-apply");
     }
 
     /** The command takes the node out of quorum queues and streams, too. */

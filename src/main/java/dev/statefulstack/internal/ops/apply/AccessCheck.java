@@ -47,10 +47,14 @@ record AccessCheck(Preflight preflight) {
     private List<Permission> needed() {
         Set<Permission> needed = new LinkedHashSet<>();
         for (String namespace : preflight.namespaces()) {
-            for (ResourceType type : List.of(ResourceType.CONFIG_MAP, ResourceType.SECRET, LEASE)) {
+            for (ResourceType type : List.of(ResourceType.CONFIG_MAP, LEASE)) {
                 needed.addAll(type.permissions(namespace, "get", "list", "create", "update", "delete"));
             }
             needed.addAll(LEASE.permissions(namespace, "patch"));
+            // Only the record of an apply has a Secret.
+            if (!preflight.applied().isEmpty()) {
+                needed.addAll(ResourceType.SECRET.permissions(namespace, "get", "create", "delete"));
+            }
         }
         List<Selection> deleted = new ArrayList<>();
         for (Action action : preflight.actions) {

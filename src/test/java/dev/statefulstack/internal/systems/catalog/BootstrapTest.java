@@ -109,7 +109,7 @@ class BootstrapTest {
         assertThat(commands.subList(1, commands.size()))
                 .containsExactly(
                         "kubectl apply -f new.yaml",
-                        "kubectl -n shop rollout restart deployment/shop",
+                        "kubectl -n shop rollout restart deployment/shop --field-manager=flux-client-side-apply",
                         "kubectl -n shop rollout status deployment/shop");
         assertThat(change.text()).doesNotContain("bmV3", "b2xk");
     }
@@ -126,7 +126,7 @@ class BootstrapTest {
         assertThat(commands(plan(server, "b2xk", "bmV3")))
                 .containsExactly(
                         "kubectl apply -f new.yaml",
-                        "kubectl -n shop rollout restart statefulset/db",
+                        "kubectl -n shop rollout restart statefulset/db --field-manager=flux-client-side-apply",
                         "kubectl -n shop rollout status statefulset/db");
         assertThat(commands(plan(server, "bmV3", "b2xk"))).noneMatch(command -> command.contains("statefulset/db"));
     }
