@@ -32,6 +32,9 @@ public final class Trial {
 
     private String lastMessage = "";
 
+    /** The latest {@code apply} of the whole script if it was interrupted, or null. The user repeats it even if nothing says so. */
+    private Command interruptedApply;
+
     private Trial(Sequence sequence, Function<List<Declaration>, Installation> installer) {
         this.sequence = sequence;
         this.installer = installer;
@@ -44,6 +47,10 @@ public final class Trial {
         Trial trial = new Trial(sequence, installer);
         sequence.events().forEach(event -> trial.played.add(trial.play(event)));
         trial.recover();
+        if (trial.interruptedApply != null) {
+            trial.run(trial.interruptedApply, Interruption.NONE);
+            trial.recover();
+        }
         return trial;
     }
 
@@ -108,6 +115,9 @@ public final class Trial {
         Map<Declaration, List<String>> before = stacks.stream()
                 .collect(Collectors.toMap(stack -> stack, stack -> state(stack).fingerprint()));
         Result result = referee.run(command, stacks, interruption);
+        if (command.verb().equals("apply") && command.target().isEmpty()) {
+            interruptedApply = !result.isSuccess() && interruption.strikes(result.writes()) ? command : null;
+        }
         for (Declaration stack : command.verb().equals("apply") ? stacks : List.<Declaration>of()) {
             if (state(stack).differences(stack).isEmpty()
                     && state(stack).leftovers().isEmpty()) {
