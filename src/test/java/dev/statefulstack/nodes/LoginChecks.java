@@ -22,20 +22,26 @@ final class LoginChecks {
 
     private static final String DRIVER = "org.postgresql:postgresql:42.7.8";
 
-    /** The driver must accept the printed CA, and refuse another one. */
+    /** The driver must accept the printed CA, and refuse another one. It retries while kubectl restarts after a closed connection. */
     private static final String JDBC = """
             if has psql; then PGPASSWORD=$secret eval "$client -c 'TABLE migrated'"; fi
             cat >Query.java <<'END'
             class Query {
                 public static void main(String[] urls) throws Exception {
-                    for (String url : urls) {
-                        try (var connection = java.sql.DriverManager.getConnection(url, null, System.getenv("PASSWORD"))) {
-                            var row = connection.createStatement().executeQuery("INSERT INTO migrated VALUES (1) RETURNING session_user");
-                            row.next();
-                            System.out.print("JDBC as " + row.getString(1) + ", ");
-                        } catch (java.sql.SQLException e) {
-                            System.out.println(e.getMessage());
+                    System.out.println(query(urls[0], 120) + ", " + query(urls[1], 120));
+                }
+
+                static String query(String url, int tries) throws Exception {
+                    try (var connection = java.sql.DriverManager.getConnection(url, null, System.getenv("PASSWORD"))) {
+                        var row = connection.createStatement().executeQuery("INSERT INTO migrated VALUES (1) RETURNING session_user");
+                        row.next();
+                        return "JDBC as " + row.getString(1);
+                    } catch (java.sql.SQLException e) {
+                        if (tries == 0 || e.getMessage().contains("PKIX")) {
+                            return e.getMessage();
                         }
+                        Thread.sleep(500);
+                        return query(url, tries - 1);
                     }
                 }
             }
@@ -53,7 +59,7 @@ final class LoginChecks {
                             "psql -c 'TABLE pg_authid'",
                             "permission denied",
                             JDBC,
-                            "JDBC as orders, SSL error"),
+                            "JDBC as orders, SSL error: PKIX"),
             "kafka",
                     new Typed(
                             "kafka-topics.sh --describe --topic orders",
