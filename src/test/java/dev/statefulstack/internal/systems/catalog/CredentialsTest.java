@@ -296,7 +296,7 @@ class CredentialsTest {
         String test = Files.readString(
                 Path.of("src/test/java/dev/statefulstack/internal/systems/catalog/CredentialsTest.java"));
         // A deprecated name has the row of its successor.
-        Pattern option = Pattern.compile("(?<!@Deprecated[^{]{0,200})public \\w+ (\\w+)\\([^)]*String secret\\b");
+        Pattern option = Pattern.compile("(?<!@Deprecated\n    )public \\w+ (\\w+)\\([^)]*String secret\\b");
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(path -> path.toString().matches(".*(Stack|Base)\\.java"))
                     .toList()) {
