@@ -29,7 +29,7 @@ public final class RemovedVolumes {
     }
 
     private static String key(Workload set) {
-        return "delete-volumes:" + set.name();
+        return "removed-volumes:" + set.name();
     }
 
     /** Deletes the PVCs of a StatefulSet that is removed, after earlier steps have moved its data to the kept pods. */

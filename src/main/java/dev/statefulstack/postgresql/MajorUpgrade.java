@@ -168,7 +168,7 @@ final class MajorUpgrade {
                 "upgrade-backup", "Take the first backup of " + name + " with PostgreSQL " + major + ".", backUp());
         for (String last : replicas.stream().limit(1).toList()) {
             remedy.justBefore(
-                    "upgrade-delete-last-volume",
+                    "upgrade-last-volume",
                     "Delete the last old volume of " + name + ", now that the new backup has its data.",
                     List.of(deleteVolume(last).requiring(Preconditions.ofServers(set, this::checkPrimaryIsUpgraded))));
         }

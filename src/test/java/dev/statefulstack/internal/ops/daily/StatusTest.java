@@ -244,7 +244,7 @@ class StatusTest {
 
         shop.calls.clear();
         shop.status(shop.stacks(), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(7);
+        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(8);
         assertThat(shop.calls)
                 .doesNotHaveDuplicates()
                 .allMatch(call -> call.matches("(?s)--namespace=shop (get|exec) .*"));
