@@ -32,6 +32,9 @@ class LivePlanClusterTest {
     void apply() {
         CLUSTER.run("kubectl -n live delete statefulset cassandra --ignore-not-found")
                 .success();
+        // One test adds a member, whose PVC would be drift in the others.
+        CLUSTER.run("kubectl -n live delete pvc data-cassandra-3 --ignore-not-found")
+                .success();
         CLUSTER.apply(YAML).success();
     }
 
