@@ -167,6 +167,9 @@ final class DoctorCommand implements Callable<Integer> {
             for (CertificateExpiry expiry : certificates) {
                 commands.out.println(Printable.text(expiry.toString()));
             }
+            if (!operations.problem().isEmpty()) {
+                problems.add(operations.problem());
+            }
             problems.forEach(problem -> commands.out.println(Printable.line("not seen: " + problem)));
             if (!asksServers) {
                 commands.out.println(file == null ? NOT_ASKED : NOT_READ);

@@ -2,7 +2,6 @@ package dev.statefulstack.internal.ops.daily;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -57,12 +56,10 @@ public record Operations(List<OperationRecord> unfinished, String problem) {
 
     /** Returns the lines for {@code doctor}. */
     public String report() {
-        return problem.isEmpty()
-                ? Redactor.text(unfinished.stream().map(OperationRecord::report).collect(Collectors.joining()))
-                        .lines()
-                        .map(line -> line + "\n")
-                        .collect(Collectors.joining())
-                : Printable.line("not seen: unfinished operations: " + problem) + "\n";
+        return Redactor.text(unfinished.stream().map(OperationRecord::report).collect(Collectors.joining()))
+                .lines()
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     void check(LiveStack stack, Findings findings) {
