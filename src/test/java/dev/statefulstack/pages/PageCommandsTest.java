@@ -138,7 +138,10 @@ class PageCommandsTest {
                 assertThat(Files.readString(Path.of(file + ".exit")).strip())
                         .as("%s\n%s", block.text(), output)
                         .isEqualTo(expected);
-            } else if (block.note().equals(OUTPUT) && !block.isLike(output)) {
+            } else if (block.note().equals(OUTPUT)
+                    // The test that runs a block also compares its output.
+                    && !blocks.get(i - 1).note().startsWith(RUN_BY)
+                    && !block.isLike(output)) {
                 assertThat(System.getProperty("pages"))
                         .as("%s shows\n%s\nand the commands print\n%s", page, block.text(), output)
                         .isEqualTo("accept");
