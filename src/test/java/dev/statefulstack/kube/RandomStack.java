@@ -113,13 +113,18 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
     }
 
     private RandomStack then(Method option, RandomCalls random) {
-        Call call = option.getName().equals("edit") ? edit(option, random) : random.call(option);
+        Call call = namesAnObject(option) ? edit(option, random) : random.call(option);
         List<Call> more = new ArrayList<>(calls);
         more.add(call);
         return of((StackBase<?>) call.on(stack), more);
     }
 
-    private Call edit(Method method, RandomCalls random) {
+    private static boolean namesAnObject(Method option) {
+return List.of(option.getParameterTypes()).contains(Class.class);
+}
+
+/** Returns a call of {@code edit} or {@code withoutEdit} for one of the stack's objects. */
+private Call edit(Method method, RandomCalls random) {
         HasMetadata object = random.any(stack.resources());
         String type = object.getClass().getSimpleName();
         HarmlessEdit edit = random.any(Arrays.stream(HarmlessEdit.values())
@@ -131,7 +136,7 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
                 List.of(
                         new Call.Argument(object.getClass(), type + ".class"),
                         new Call.Argument(name, '"' + name + '"'),
-                        new Call.Argument(edit, "HarmlessEdit." + edit)));
+                        new Call.Argument(edit, "HarmlessEdit." + edit)).subList(0, method.getParameterCount()));
     }
 
     /** With the calls that errors ask for. */
@@ -160,7 +165,7 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
         }
         return options().stream()
                 .filter(option ->
-                        names.contains(option.getName()) && !option.getName().equals("edit"))
+                        names.contains(option.getName()) && !namesAnObject(option))
                 .toList();
     }
 
