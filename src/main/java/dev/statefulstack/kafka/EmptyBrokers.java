@@ -38,8 +38,8 @@ record EmptyBrokers(Server staying, List<Integer> ids, Operation.@Nullable Routi
 
     private List<Action> precondition() {
         if (drain != null) {
-            // With the drain's command, it shares the drain's notes.
-            return List.of(Actions.of(staying.set(), new Operation.Routine(drain.command(), this::check)));
+            // It may drain again, so it shares the drain's notes.
+            return List.of(Actions.of(staying.set(), new Operation.Routine(drain.command(), true, this::check)));
         }
         return new AdminCommands(staying).canLogIn()
                 ? List.of(Preconditions.of(staying.set(), this::check))

@@ -75,6 +75,7 @@ final class Reassignment {
                 first.set(),
                 new Operation.Routine(
                         command,
+                        true,
                         console -> new Reassignment(
                                         KafkaRebuild.tools(console, first), staying.keySet(), drained, factors)
                                 .run()));

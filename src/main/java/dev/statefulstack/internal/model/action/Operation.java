@@ -204,8 +204,9 @@ public sealed interface Operation {
      * A system's own procedure. It checks the system's health itself, and continues after an interruption.
      *
      * @param command the arguments of {@code statefulstack} that run it, the verb first
+     * @param ownsNotes false for a check that only reads, and leaves the notes of the procedure around it alone
      */
-    record Routine(List<String> command, Consumer<Console> body) implements Operation {
+    record Routine(List<String> command, boolean ownsNotes, Consumer<Console> body) implements Operation {
         @Override
         public List<Permission> permissions(String namespace) {
             return toExec(namespace);

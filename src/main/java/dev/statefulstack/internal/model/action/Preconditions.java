@@ -17,7 +17,7 @@ public final class Preconditions {
 
     /** Returns a check that throws, or waits, until the action may run. */
     public static Action of(Workload set, Consumer<Console> check) {
-        return Actions.of(set, new Operation.Routine(List.of("status", set.name()), check));
+        return Actions.of(set, new Operation.Routine(List.of("status", set.name()), false, check));
     }
 
     /** Returns a check that asks a stack's servers. The ports and passwords of third-party servers are unknown, so they get none. */

@@ -36,8 +36,7 @@ record SessionConsole(Session session, Notes notes) implements Console {
                         OperationRecord.ARGUMENTS, command.stream().skip(2).collect(Collectors.joining("\n"))));
         session.waiter.workOn(Stream.ofNullable(action.target()).toList());
         routine.body().accept(new SessionConsole(session, notes));
-        // A precondition that only reads leaves the notes of the procedure around it.
-        if (command.get(0).equals(notes.section().toString())) {
+        if (routine.ownsNotes()) {
             notes.delete();
         }
     }
