@@ -569,15 +569,6 @@
           </java>
           <lineEndings>UNIX</lineEndings>
         </configuration>
-        <executions>
-          <execution>
-            <!-- Before any test, and never for README's first command. -->
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>process-test-sources</phase>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -625,10 +616,22 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Panalysis: Error Prone and NullAway read the code too. They take five times as long as the compiler. -->
+      <!-- mvn verify -Panalysis: the formatter, Error Prone and NullAway read the code too. They take five times as long as the compiler. -->
       <id>analysis</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <phase>process-test-sources</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

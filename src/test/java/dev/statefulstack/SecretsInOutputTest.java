@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -305,6 +306,7 @@ class SecretsInOutputTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void checkAndRequirements() throws IOException {
         String out = folder.resolve("out").toString();
         Random random = new Random(1);

@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -552,6 +553,7 @@ class CassandraBadInputTest {
 
     /** Whoever does what a finding about racks or replicas says is done: the next one does not send them back. */
     @Test
+    @Tag("exhaustive")
     void adviceAboutRacksAndReplicasLeavesNothingToSay() {
         Pattern advice = Pattern.compile("\\.replicas\\((\\d+)\\)");
         int followed = 0;

@@ -14,6 +14,7 @@ import dev.statefulstack.stack.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,6 +72,7 @@ class PruningTest {
 
     @ParameterizedTest
     @MethodSource("stacks")
+    @Tag("exhaustive")
     void oneUnchangedFileOfAStackChangesNothing(AnyStack stack) {
         Snapshot live = Snapshot.ofCluster(List.of(stack.yaml()));
         Map<String, String> files = stack.manifests().files();
@@ -155,6 +157,7 @@ class PruningTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void routineChangesNeedNoConsent() {
         var kafka = StatefulStack.kafka("kafka")
                 .dedicatedControllers(3)

@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
@@ -25,33 +26,36 @@ class StopAndStartTest {
     private static final String BROKERS =
             StatefulStack.kafka("db").namespace("shop").moreBrokers(2).yaml();
 
-    static Stream<Named<String>> stacks() {
-        return Stream.concat(
-                Systems.WITH_STACKS.stream()
-                        .flatMap(system -> Stream.of(
-                                Named.of(system.name(), stack(system.name()).yaml()),
+    static List<Named<String>> stacks() {
+        return Samples.of(Stream.concat(
+                        Systems.WITH_STACKS.stream()
+                                .flatMap(system -> Stream.of(
+                                        Named.of(
+                                                system.name(),
+                                                stack(system.name()).yaml()),
+                                        Named.of(
+                                                "secure " + system.name(),
+                                                bare(system.name())
+                                                        .secure()
+                                                        .login("orders")
+                                                        .yaml()))),
+                        Stream.of(
+                                Named.of("racks", RACKS),
+                                Named.of("more brokers", BROKERS),
                                 Named.of(
-                                        "secure " + system.name(),
-                                        bare(system.name())
-                                                .secure()
-                                                .login("orders")
-                                                .yaml()))),
-                Stream.of(
-                        Named.of("racks", RACKS),
-                        Named.of("more brokers", BROKERS),
-                        Named.of(
-                                "controllers",
-                                StatefulStack.kafka("db")
-                                        .namespace("shop")
-                                        .dedicatedControllers(3)
-                                        .yaml()),
-                        Named.of(
-                                "masters",
-                                StatefulStack.elasticsearch("db")
-                                        .namespace("shop")
-                                        .insecure()
-                                        .dedicatedMasters(3)
-                                        .yaml())));
+                                        "controllers",
+                                        StatefulStack.kafka("db")
+                                                .namespace("shop")
+                                                .dedicatedControllers(3)
+                                                .yaml()),
+                                Named.of(
+                                        "masters",
+                                        StatefulStack.elasticsearch("db")
+                                                .namespace("shop")
+                                                .insecure()
+                                                .dedicatedMasters(3)
+                                                .yaml())))
+                .toList());
     }
 
     static ServerBase<?> stack(String system) {

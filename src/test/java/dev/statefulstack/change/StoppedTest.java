@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -28,18 +29,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StoppedTest {
     private static final Backup STORE = Backup.toS3("s3://backups/shop", "s3");
 
-    static Stream<Named<Environment>> environments() {
-        return Systems.WITH_STACKS.stream().map(system -> {
-            ServerBase<?> server = ((ServerBase<?>) system.stack().apply("db"))
-                    .namespace("shop")
-                    .replicas(3);
-            return Named.of(
-                    system.name(),
-                    Environment.only(server, orders(server))
-                            .secure()
-                            .backup(STORE)
-                            .monitoring(Prometheus.operator("release", "prometheus")));
-        });
+    static List<Named<Environment>> environments() {
+        return Samples.of(Systems.WITH_STACKS.stream()
+                .map(system -> {
+                    ServerBase<?> server = ((ServerBase<?>) system.stack().apply("db"))
+                            .namespace("shop")
+                            .replicas(3);
+                    return Named.of(
+                            system.name(),
+                            Environment.only(server, orders(server))
+                                    .secure()
+                                    .backup(STORE)
+                                    .monitoring(Prometheus.operator("release", "prometheus")));
+                })
+                .toList());
     }
 
     private static AnyStack orders(ServerBase<?> server) {

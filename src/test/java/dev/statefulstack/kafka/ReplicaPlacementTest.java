@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +131,7 @@ class ReplicaPlacementTest {
 
     @ParameterizedTest
     @CsvSource({"600, 3, 4", "600, 6, 5", "100000, 20, 25"})
+    @Tag("exhaustive")
     void theMovesAreThoseThatTheEmptierBrokersLack(int count, int former, int size) {
         List<Partition> before = partitions(new Random(3), count, former, () -> 3);
         Map<Integer, Long> load = counts(replicas(before));

@@ -120,11 +120,11 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
     }
 
     private static boolean namesAnObject(Method option) {
-return List.of(option.getParameterTypes()).contains(Class.class);
-}
+        return List.of(option.getParameterTypes()).contains(Class.class);
+    }
 
-/** Returns a call of {@code edit} or {@code withoutEdit} for one of the stack's objects. */
-private Call edit(Method method, RandomCalls random) {
+    /** Returns a call of {@code edit} or {@code withoutEdit} for one of the stack's objects. */
+    private Call edit(Method method, RandomCalls random) {
         HasMetadata object = random.any(stack.resources());
         String type = object.getClass().getSimpleName();
         HarmlessEdit edit = random.any(Arrays.stream(HarmlessEdit.values())
@@ -134,9 +134,10 @@ private Call edit(Method method, RandomCalls random) {
         return new Call(
                 method,
                 List.of(
-                        new Call.Argument(object.getClass(), type + ".class"),
-                        new Call.Argument(name, '"' + name + '"'),
-                        new Call.Argument(edit, "HarmlessEdit." + edit)).subList(0, method.getParameterCount()));
+                                new Call.Argument(object.getClass(), type + ".class"),
+                                new Call.Argument(name, '"' + name + '"'),
+                                new Call.Argument(edit, "HarmlessEdit." + edit))
+                        .subList(0, method.getParameterCount()));
     }
 
     /** With the calls that errors ask for. */
@@ -164,8 +165,7 @@ private Call edit(Method method, RandomCalls random) {
             }
         }
         return options().stream()
-                .filter(option ->
-                        names.contains(option.getName()) && !namesAnObject(option))
+                .filter(option -> names.contains(option.getName()) && !namesAnObject(option))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ class BaselineTest {
     /** The files were written by {@code lint --write-baseline} of that commit, for the wrong manifest of each rule. */
     @ParameterizedTest
     @ValueSource(strings = {"83b1126", "9c5050a", "9945a91"})
+    @Tag("exhaustive")
     void anOldBaselineSilencesItsFindingsOfEveryGeneralRule(String commit) throws IOException {
         Path written = Path.of("src/test/resources/lint/baselines", commit + ".txt");
         Files.writeString(baseline, Files.readString(written).replace("FOLDER/", folder + File.separator));

@@ -25,6 +25,7 @@ import dev.statefulstack.stack.StackBase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -101,6 +102,7 @@ class MonitoringTest {
 
     @ParameterizedTest
     @MethodSource("systems")
+    @Tag("exhaustive")
     void onlyServersThatLoadMoreRestartForIt(StackBase<?> system) {
         Change added = change(system, system.monitoring(PROMETHEUS));
 

@@ -10,6 +10,7 @@ import dev.statefulstack.stack.AnyStack;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -88,6 +89,7 @@ class MovingDataTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aClassOnWhichNoMemberStartsCanBeReverted() {
         Procedure move = change(DB.storage("5Gi"), DB.storage("5Gi", "fast"));
         SimulatedCluster cluster = move.start();

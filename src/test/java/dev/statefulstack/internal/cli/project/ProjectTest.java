@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -872,6 +873,7 @@ public class ProjectTest {
     // ---- many stacks
 
     @Test
+    @Tag("exhaustive")
     void hundredsOfStacksInOneNamespaceGiveWhatEachGives() throws Exception {
         List<AnyStack> stacks = new ArrayList<>();
         for (int i = 0; i < 150; i++) {

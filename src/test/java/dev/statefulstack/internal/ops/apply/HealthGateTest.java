@@ -14,6 +14,7 @@ import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -88,6 +89,7 @@ class HealthGateTest {
             one less    | leader  | starting  | delete pvc | false | pod/db-1: it does not stream from the primary
             one less    | leader  | streaming | delete pvc | false |
             """)
+    @Tag("exhaustive")
     void readyPodsAreAskedToo(
             String change, String role, String replica, String step, boolean isRepair, @Nullable String symptom) {
         PostgreSqlStack db =

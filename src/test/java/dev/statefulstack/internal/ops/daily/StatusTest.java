@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.KubectlText;
@@ -78,79 +79,82 @@ class StatusTest {
         return arguments(what, change, printed);
     }
 
-    static Stream<Arguments> troubles() {
-        return Stream.of(
-                row(
-                        "a missing pod",
-                        shop -> shop.edit(all -> all.replace("{name: db-0,", "{name: other,")),
-                        "db postgresql 2/3 db-1 unknown unknown",
-                        "db-0 missing unknown unknown unknown 0 -",
-                        "db: db-0: missing"),
-                row(
-                        "a silent primary",
-                        shop -> shop.failing("exec db-1 .*python3", Kube.Result.unfinished("timed out")),
-                        "db postgresql 3/3 unknown",
-                        "db-1 ready unknown unknown 41%",
-                        "db: unknown: db-1 does not answer: timed out"),
-                row(
-                        "a volume that hangs, before the pod's other checks",
-                        shop -> shop.failing(
-                                "exec db-0 .*-- df", Kube.Result.unfinished("kubectl timed out after 30 seconds")),
-                        "db-0 ready unknown unknown unknown",
-                        "db: unknown: db-0 does not answer: kubectl timed out after 30 seconds"),
-                row(
-                        "an error after log lines",
-                        shop -> shop.failing(
-                                "exec db-2 .*-- df",
-                                new Kube.Result(
-                                        1,
-                                        "",
-                                        "{\"level\":\"warn\"}\nError: late\ncommand terminated with exit code 1")),
-                        "db: unknown: db-2 does not answer: Error: late\n"),
-                row(
-                        "no permission to exec",
-                        shop -> shop.failing("exec ", FORBIDDEN),
-                        "kafka kafka 3/3 unknown unknown unknown",
-                        "kafka: unknown: kafka-0 does not answer: Error from server (Forbidden)"),
-                row(
-                        "no permission for CronJobs and Secrets",
-                        shop -> shop.failing("(cronjobs|secret/)", FORBIDDEN),
-                        "41% unknown unknown unknown",
-                        "db: unknown: the CronJobs and Jobs: ",
-                        "db: unknown: the certificates: "),
-                row(
-                        "two primaries",
-                        shop -> shop.answering("exec cache-0 .*-cli", "role:master\r\n"),
-                        "cache: several members claim to lead: cache-0, cache-1"),
-                row(
-                        "no primary",
-                        shop -> shop.answering("exec cache-1 .*-cli", "role:slave\r\nmaster_link_status:down\r\n"),
-                        "6/6 none unknown",
-                        "cache: cache-1: master_link_status:down",
-                        "cache: no member is the primary or leader"),
-                row(
-                        "a replica that the primary does not know",
-                        shop -> shop.answering("exec cache-1 .*-cli", "role:master\r\n"),
-                        "cache: unknown: no member reports the lag of cache-0"),
-                row(
-                        "under-replicated partitions",
-                        shop -> shop.answering(
-                                "kafka-topics",
-                                "Topic: orders Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1\ndescribed\n"),
-                        "kafka: 1 under-replicated partition, such as orders-0"),
-                row(
-                        "a full volume",
-                        shop -> shop.answering("exec kafka-1 .*-- df", "/dev/sdb 10000000 1 100 100% /data\n"),
-                        " 100% ",
-                        "kafka: kafka-1: the volume at /data is full"),
-                row(
-                        "a failed backup",
-                        shop -> shop.edit(all -> all + FAILED_JOB.formatted(NOW.minusSeconds(60))),
-                        "db: the last backup has failed"),
-                row(
-                        "a missing certificate",
-                        shop -> shop.answering("secret/", ""),
-                        "db: the Secret db-members is missing, or has no certificate"));
+    static List<Arguments> troubles() {
+        return Samples.of(Stream.of(
+                        row(
+                                "a missing pod",
+                                shop -> shop.edit(all -> all.replace("{name: db-0,", "{name: other,")),
+                                "db postgresql 2/3 db-1 unknown unknown",
+                                "db-0 missing unknown unknown unknown 0 -",
+                                "db: db-0: missing"),
+                        row(
+                                "a silent primary",
+                                shop -> shop.failing("exec db-1 .*python3", Kube.Result.unfinished("timed out")),
+                                "db postgresql 3/3 unknown",
+                                "db-1 ready unknown unknown 41%",
+                                "db: unknown: db-1 does not answer: timed out"),
+                        row(
+                                "a volume that hangs, before the pod's other checks",
+                                shop -> shop.failing(
+                                        "exec db-0 .*-- df",
+                                        Kube.Result.unfinished("kubectl timed out after 30 seconds")),
+                                "db-0 ready unknown unknown unknown",
+                                "db: unknown: db-0 does not answer: kubectl timed out after 30 seconds"),
+                        row(
+                                "an error after log lines",
+                                shop -> shop.failing(
+                                        "exec db-2 .*-- df",
+                                        new Kube.Result(
+                                                1,
+                                                "",
+                                                "{\"level\":\"warn\"}\nError: late\ncommand terminated with exit code 1")),
+                                "db: unknown: db-2 does not answer: Error: late\n"),
+                        row(
+                                "no permission to exec",
+                                shop -> shop.failing("exec ", FORBIDDEN),
+                                "kafka kafka 3/3 unknown unknown unknown",
+                                "kafka: unknown: kafka-0 does not answer: Error from server (Forbidden)"),
+                        row(
+                                "no permission for CronJobs and Secrets",
+                                shop -> shop.failing("(cronjobs|secret/)", FORBIDDEN),
+                                "41% unknown unknown unknown",
+                                "db: unknown: the CronJobs and Jobs: ",
+                                "db: unknown: the certificates: "),
+                        row(
+                                "two primaries",
+                                shop -> shop.answering("exec cache-0 .*-cli", "role:master\r\n"),
+                                "cache: several members claim to lead: cache-0, cache-1"),
+                        row(
+                                "no primary",
+                                shop -> shop.answering(
+                                        "exec cache-1 .*-cli", "role:slave\r\nmaster_link_status:down\r\n"),
+                                "6/6 none unknown",
+                                "cache: cache-1: master_link_status:down",
+                                "cache: no member is the primary or leader"),
+                        row(
+                                "a replica that the primary does not know",
+                                shop -> shop.answering("exec cache-1 .*-cli", "role:master\r\n"),
+                                "cache: unknown: no member reports the lag of cache-0"),
+                        row(
+                                "under-replicated partitions",
+                                shop -> shop.answering(
+                                        "kafka-topics",
+                                        "Topic: orders Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1\ndescribed\n"),
+                                "kafka: 1 under-replicated partition, such as orders-0"),
+                        row(
+                                "a full volume",
+                                shop -> shop.answering("exec kafka-1 .*-- df", "/dev/sdb 10000000 1 100 100% /data\n"),
+                                " 100% ",
+                                "kafka: kafka-1: the volume at /data is full"),
+                        row(
+                                "a failed backup",
+                                shop -> shop.edit(all -> all + FAILED_JOB.formatted(NOW.minusSeconds(60))),
+                                "db: the last backup has failed"),
+                        row(
+                                "a missing certificate",
+                                shop -> shop.answering("secret/", ""),
+                                "db: the Secret db-members is missing, or has no certificate"))
+                .toList());
     }
 
     @ParameterizedTest(name = "{0}")

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,6 +204,7 @@ class CapabilitiesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("exhaustive")
     void planAcceptsOnePhaseAtATimeAndNoReturnFromTheLast(boolean hasTls) {
         List<ServerBase<?>> states = states(hasTls);
         for (int from = 0; from < states.size(); from++) {

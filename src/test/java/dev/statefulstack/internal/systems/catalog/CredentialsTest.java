@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -242,6 +243,7 @@ class CredentialsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
+    @Tag("exhaustive")
     void aRenamedSecretOrKey(Row row) throws IOException {
         String old = manifests(row);
         Change change = plan(old, renamed(row, row.secret()));
@@ -255,6 +257,7 @@ class CredentialsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
+    @Tag("exhaustive")
     void aChangedValue(Row row) throws IOException {
         String manifests = manifests(row);
 

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class SourcesTest {
 
     /** A text is read again for each tab, and its values count once. */
     @Test
+    @Tag("exhaustive")
     void tabsDoNotMakeALargeTextLarger() {
         assertThat(documents("a: [" + "1,".repeat(60_000) + "1]\n" + tabs(40))).hasSize(1);
     }
