@@ -72,8 +72,8 @@ final class RandomCalls {
                 .filter(method -> !Modifier.isStatic(method.getModifiers())
                         && method.getReturnType().isAssignableFrom(type)
                         && method.getReturnType() != Object.class
-                        // It needs an environment.
-                        && !method.getName().equals("uses"))
+                        // These need an environment.
+                        && !List.of("uses", "withoutUses").contains(method.getName()))
                 .toList();
     }
 
