@@ -11,7 +11,7 @@ GNUPGHOME=$(mktemp -d)
 trap 'gpgconf --kill all; rm -rf "$GNUPGHOME"' EXIT
 gpg --batch --quiet --passphrase '' --quick-generate-key 'Release check <check@example.com>' default default never
 
-mvn --batch-mode --quiet -Prelease deploy -Dmaven.test.skip -DskipTests -Dspotless.check.skip "$@" \
+mvn --batch-mode --quiet -Prelease deploy -Dmaven.test.skip -DskipTests "$@" \
   -DaltDeploymentRepository="release::file://$folder" \
   -Dversions.skip=true -Drelease.url=https://example.com/statefulstack -Drelease.developer='Release check' -Drelease.email=check@example.com
 
