@@ -818,7 +818,7 @@ data:
   logins: |
     orders
   reconcile.py: |
-    """Makes the roles, databases and privileges match state.json. It changes only what differs, and drops nothing."""
+    """Makes the roles, databases, privileges and extensions match state.json. It changes only what differs, and drops nothing."""
 
     import base64
     import hashlib
@@ -850,6 +850,10 @@ data:
         "read": {"SCHEMA": ["USAGE"], "TABLE": ["SELECT"], "SEQUENCE": ["SELECT"]},
         "write": {"SCHEMA": ["USAGE"], "TABLE": ["SELECT", "INSERT", "UPDATE", "DELETE"], "SEQUENCE": ["SELECT", "USAGE"]},
     }
+    # The pooler gets no verifier of a privileged, disabled or expired user. Source: pgbouncer/pgbouncer NEWS.md, CVE-2025-2291.
+    LOOKUP = """SELECT rolname::text, rolpassword FROM pg_authid
+      WHERE rolname = username AND rolname <> session_user AND rolcanlogin AND NOT rolsuper AND NOT rolreplication
+        AND (rolvaliduntil IS NULL OR rolvaliduntil > now())"""
     # After this time the container restarts, and reads its Secrets again.
     PATIENCE_SECONDS = 600
 
@@ -1084,6 +1088,41 @@ data:
                 except UnavailableError as error:
                     print(f"the sessions at {address} are left to the next run: {error}")
 
+        def ensure_lookup(self, user: str) -> None:
+            function = f"{name(user)}.lookup"
+            if not self.rows(f"SELECT FROM pg_proc WHERE oid = to_regproc({literal(function)}) AND prosrc = {literal(LOOKUP)}"):
+                self.change(
+                    [
+                        f"CREATE SCHEMA IF NOT EXISTS {name(user)}",
+                        f"""CREATE OR REPLACE FUNCTION {function}(username text) RETURNS TABLE (login text, verifier text)
+                            LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS {literal(LOOKUP)}""",
+                        f"REVOKE ALL ON FUNCTION {function} FROM PUBLIC",
+                        f"GRANT USAGE ON SCHEMA {name(user)} TO {name(user)}",
+                        f"GRANT EXECUTE ON FUNCTION {function} TO {name(user)}",
+                    ]
+                )
+
+        def ensure_extension(self, declared: dict[str, Any]) -> None:
+            database, extension = declared["in"], declared["name"]
+            if database not in self.owners:
+                self.report("warning", f"the database {database} for {extension} does not exist", "create it, or remove the .extension")
+                return
+            if self.rows(f"SELECT FROM pg_extension WHERE extname = {literal(extension)}", database):
+                return
+            if not self.rows(f"SELECT FROM pg_available_extensions WHERE name = {literal(extension)}"):
+                self.report("error", f"the primary's image has no extension {extension}", "use an image that has it, or remove the .extension")
+                return
+            loaded = self.psql("SHOW shared_preload_libraries")
+            for library in declared["libraries"]:
+                if library not in loaded:
+                    raise UnavailableError(f"the primary has not restarted with the library {library} yet")
+            try:
+                # The session's own search path would put the extension into pg_catalog.
+                self.change(["SET LOCAL search_path = public", f"CREATE EXTENSION IF NOT EXISTS {name(extension)} CASCADE"], database)
+            except UnavailableError as error:
+                # The logins must not wait for an extension that the server rejects.
+                self.report("error", f"cannot create the extension {extension} in {database}: {error}", "remove the cause, or the .extension")
+
         def run(self) -> None:
             # During a rotation, a login has two users.
             logins = {
@@ -1112,6 +1151,14 @@ data:
             self.close_to_public(
                 [*(self.state["databases"] if self.state["closesAll"] else []), *(login["database"] for login in logins.values())]
             )
+            # Now the databases exist, and no new user can log in yet to run a migration.
+            for user, password_file in self.state["pooler"].items():
+                if self.ensure_role(user):
+                    self.ensure_lookup(user)
+                    self.admit(user, "postgres")
+                    self.enable(user, password_file)
+            for extension in self.state["extensions"]:
+                self.ensure_extension(extension)
             shared = set()
             for database, access in sorted({tuple(grant) for login in logins.values() for grant in login["grants"]}):
                 if database not in self.owners:
@@ -1150,70 +1197,9 @@ data:
                 Path("/dev/termination-log").write_text(report, encoding="utf-8")
                 sys.exit(1 if any(line.startswith("error") for line in reconciler.differences) else 0)
         sys.exit("the declared logins have changed; the next attempt reads them again")
-  reconcile_more.py: |
-    """Runs reconcile.py, and also maintains the extensions and the pooler's user. It drops and updates no extension."""
-
-    from typing import Any
-
-    import reconcile
-    from reconcile import UnavailableError, literal, name
-
-    # The pooler gets no verifier of a privileged, disabled or expired user. Source: pgbouncer/pgbouncer NEWS.md, CVE-2025-2291.
-    LOOKUP = """SELECT rolname::text, rolpassword FROM pg_authid
-      WHERE rolname = username AND rolname <> session_user AND rolcanlogin AND NOT rolsuper AND NOT rolreplication
-        AND (rolvaliduntil IS NULL OR rolvaliduntil > now())"""
 
 
-    class Reconciler(reconcile.Reconciler):
-        def close_to_public(self, declared: list[str]) -> None:
-            """Now the databases exist, and no new user can log in yet to run a migration."""
-            super().close_to_public(declared)
-            for user, password_file in self.state["pooler"].items():
-                if self.ensure_role(user):
-                    self.ensure_lookup(user)
-                    self.admit(user, "postgres")
-                    self.enable(user, password_file)
-            for extension in self.state["extensions"]:
-                self.ensure_extension(extension)
-
-        def ensure_lookup(self, user: str) -> None:
-            function = f"{name(user)}.lookup"
-            if not self.rows(f"SELECT FROM pg_proc WHERE oid = to_regproc({literal(function)}) AND prosrc = {literal(LOOKUP)}"):
-                self.change(
-                    [
-                        f"CREATE SCHEMA IF NOT EXISTS {name(user)}",
-                        f"""CREATE OR REPLACE FUNCTION {function}(username text) RETURNS TABLE (login text, verifier text)
-                            LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS {literal(LOOKUP)}""",
-                        f"REVOKE ALL ON FUNCTION {function} FROM PUBLIC",
-                        f"GRANT USAGE ON SCHEMA {name(user)} TO {name(user)}",
-                        f"GRANT EXECUTE ON FUNCTION {function} TO {name(user)}",
-                    ]
-                )
-
-        def ensure_extension(self, declared: dict[str, Any]) -> None:
-            database, extension = declared["in"], declared["name"]
-            if database not in self.owners:
-                self.report("warning", f"the database {database} for {extension} does not exist", "create it, or remove the .extension")
-                return
-            if self.rows(f"SELECT FROM pg_extension WHERE extname = {literal(extension)}", database):
-                return
-            if not self.rows(f"SELECT FROM pg_available_extensions WHERE name = {literal(extension)}"):
-                self.report("error", f"the primary's image has no extension {extension}", "use an image that has it, or remove the .extension")
-                return
-            loaded = self.psql("SHOW shared_preload_libraries")
-            for library in declared["libraries"]:
-                if library not in loaded:
-                    raise UnavailableError(f"the primary has not restarted with the library {library} yet")
-            try:
-                # The session's own search path would put the extension into pg_catalog.
-                self.change(["SET LOCAL search_path = public", f"CREATE EXTENSION IF NOT EXISTS {name(extension)} CASCADE"], database)
-            except UnavailableError as error:
-                # The logins must not wait for an extension that the server rejects.
-                self.report("error", f"cannot create the extension {extension} in {database}: {error}", "remove the cause, or the .extension")
-
-
-    reconcile.Reconciler = Reconciler  # type: ignore[misc]
-    reconcile.main()
+    main()
   state.json: |
     {
       "adminPassword": "/etc/statefulstack/admin-password",
@@ -1880,7 +1866,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-c699f7d4
+  name: shop-reconcile-51e903d6
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -1911,7 +1897,7 @@ spec:
         args:
         - python3
         - -u
-        - /etc/statefulstack/desired-state/reconcile_more.py
+        - /etc/statefulstack/desired-state/reconcile.py
         env:
         - name: PGHOST
           value: shop.production.svc.cluster.local
@@ -1924,7 +1910,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: b50ac6a97cffee3979e5effe240b398f6b029ead696b8a8d2ece805b22e02e44
+          value: "7a27ac008b74dfa45e9f7ac0bb1defe0d502130a1ae866dc4a3b268d6350a35a"
         resources:
           limits:
             memory: 128Mi
@@ -2030,7 +2016,7 @@ spec:
             args:
             - python3
             - -u
-            - /etc/statefulstack/desired-state/reconcile_more.py
+            - /etc/statefulstack/desired-state/reconcile.py
             env:
             - name: PGHOST
               value: shop.production.svc.cluster.local

@@ -627,7 +627,7 @@ data:
     mailer
     orders
   reconcile.py: |
-    """Makes the roles, databases and privileges match state.json. It changes only what differs, and drops nothing."""
+    """Makes the roles, databases, privileges and extensions match state.json. It changes only what differs, and drops nothing."""
 
     import base64
     import hashlib
@@ -659,6 +659,10 @@ data:
         "read": {"SCHEMA": ["USAGE"], "TABLE": ["SELECT"], "SEQUENCE": ["SELECT"]},
         "write": {"SCHEMA": ["USAGE"], "TABLE": ["SELECT", "INSERT", "UPDATE", "DELETE"], "SEQUENCE": ["SELECT", "USAGE"]},
     }
+    # The pooler gets no verifier of a privileged, disabled or expired user. Source: pgbouncer/pgbouncer NEWS.md, CVE-2025-2291.
+    LOOKUP = """SELECT rolname::text, rolpassword FROM pg_authid
+      WHERE rolname = username AND rolname <> session_user AND rolcanlogin AND NOT rolsuper AND NOT rolreplication
+        AND (rolvaliduntil IS NULL OR rolvaliduntil > now())"""
     # After this time the container restarts, and reads its Secrets again.
     PATIENCE_SECONDS = 600
 
@@ -893,6 +897,41 @@ data:
                 except UnavailableError as error:
                     print(f"the sessions at {address} are left to the next run: {error}")
 
+        def ensure_lookup(self, user: str) -> None:
+            function = f"{name(user)}.lookup"
+            if not self.rows(f"SELECT FROM pg_proc WHERE oid = to_regproc({literal(function)}) AND prosrc = {literal(LOOKUP)}"):
+                self.change(
+                    [
+                        f"CREATE SCHEMA IF NOT EXISTS {name(user)}",
+                        f"""CREATE OR REPLACE FUNCTION {function}(username text) RETURNS TABLE (login text, verifier text)
+                            LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS {literal(LOOKUP)}""",
+                        f"REVOKE ALL ON FUNCTION {function} FROM PUBLIC",
+                        f"GRANT USAGE ON SCHEMA {name(user)} TO {name(user)}",
+                        f"GRANT EXECUTE ON FUNCTION {function} TO {name(user)}",
+                    ]
+                )
+
+        def ensure_extension(self, declared: dict[str, Any]) -> None:
+            database, extension = declared["in"], declared["name"]
+            if database not in self.owners:
+                self.report("warning", f"the database {database} for {extension} does not exist", "create it, or remove the .extension")
+                return
+            if self.rows(f"SELECT FROM pg_extension WHERE extname = {literal(extension)}", database):
+                return
+            if not self.rows(f"SELECT FROM pg_available_extensions WHERE name = {literal(extension)}"):
+                self.report("error", f"the primary's image has no extension {extension}", "use an image that has it, or remove the .extension")
+                return
+            loaded = self.psql("SHOW shared_preload_libraries")
+            for library in declared["libraries"]:
+                if library not in loaded:
+                    raise UnavailableError(f"the primary has not restarted with the library {library} yet")
+            try:
+                # The session's own search path would put the extension into pg_catalog.
+                self.change(["SET LOCAL search_path = public", f"CREATE EXTENSION IF NOT EXISTS {name(extension)} CASCADE"], database)
+            except UnavailableError as error:
+                # The logins must not wait for an extension that the server rejects.
+                self.report("error", f"cannot create the extension {extension} in {database}: {error}", "remove the cause, or the .extension")
+
         def run(self) -> None:
             # During a rotation, a login has two users.
             logins = {
@@ -921,6 +960,14 @@ data:
             self.close_to_public(
                 [*(self.state["databases"] if self.state["closesAll"] else []), *(login["database"] for login in logins.values())]
             )
+            # Now the databases exist, and no new user can log in yet to run a migration.
+            for user, password_file in self.state["pooler"].items():
+                if self.ensure_role(user):
+                    self.ensure_lookup(user)
+                    self.admit(user, "postgres")
+                    self.enable(user, password_file)
+            for extension in self.state["extensions"]:
+                self.ensure_extension(extension)
             shared = set()
             for database, access in sorted({tuple(grant) for login in logins.values() for grant in login["grants"]}):
                 if database not in self.owners:
@@ -992,7 +1039,9 @@ data:
         "monitoring": "/etc/statefulstack/monitoring/password"
       },
       "databases": [],
-      "closesAll": true
+      "closesAll": true,
+      "pooler": {},
+      "extensions": []
     }
 ---
 apiVersion: v1
@@ -1380,7 +1429,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-b6ce9493
+  name: shop-reconcile-662cd804
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -1424,7 +1473,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: "2529a6409dca05e5d5ede4b00e9849f4e9a606bfd02e145bcb6abfcb5ff50a48"
+          value: aeefafbb6b91601b489b6b07d7bbeca395c0bccdd98222debe08b1facbef4d92
         resources:
           limits:
             memory: 128Mi

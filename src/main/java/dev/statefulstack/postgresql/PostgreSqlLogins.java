@@ -43,9 +43,6 @@ final class PostgreSqlLogins {
 
     private static final String PROGRAM = "reconcile.py";
 
-    /** It imports {@link #PROGRAM}. Stacks that need none of it keep their bytes, and so their completed Job. */
-    private static final String EXTENDED_PROGRAM = "reconcile_more.py";
-
     static final String STATE = "state.json";
 
     static final OwnedData DATABASES = new OwnedData(
@@ -72,23 +69,20 @@ final class PostgreSqlLogins {
         return login;
     }
 
-    private boolean isExtended() {
-        return Pooler.isIn(settings) || !Extension.of(settings.options()).isEmpty();
-    }
-
     /** Returns null if the Job would have nothing to do. */
     @Nullable
     DesiredState desiredState(Plan plan) {
-        if (!mode.managesRoles() && security.logins().isEmpty() && !isExtended()) {
+        if (!mode.managesRoles()
+                && security.logins().isEmpty()
+                && !Pooler.isIn(settings)
+                && Extension.of(settings.options()).isEmpty()) {
             return null;
         }
         Map<String, String> files = new TreeMap<>();
-        files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill() + (isExtended() ? "" : "\n\nmain()\n"));
-        String program = isExtended() ? EXTENDED_PROGRAM : PROGRAM;
-        files.putIfAbsent(program, Template.load("postgresql/" + program).fill());
+        files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill());
         files.put(STATE, state());
         return new DesiredState(
-                client(plan.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(program)));
+                client(plan.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
     }
 
     private String state() {
@@ -132,15 +126,14 @@ final class PostgreSqlLogins {
                 databases,
                 "closesAll",
                 mode.restrictsAccess());
-        if (isExtended()) {
-            state.put("pooler", Pooler.isIn(settings) ? Json.object(Pooler.USER, Pooler.PASSWORD) : Json.object());
-            state.put(
-                    "extensions",
-                    Extension.of(settings.options()).stream()
-                            .map(each -> Json.object(
-                                    "in", each.database(), "name", each.name(), "libraries", each.libraries()))
-                            .toList());
-        }
+
+        state.put("pooler", Pooler.isIn(settings) ? Json.object(Pooler.USER, Pooler.PASSWORD) : Json.object());
+        state.put(
+                "extensions",
+                Extension.of(settings.options()).stream()
+                        .map(each ->
+                                Json.object("in", each.database(), "name", each.name(), "libraries", each.libraries()))
+                        .toList());
         return Json.write(state);
     }
 
