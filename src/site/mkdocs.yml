@@ -66,6 +66,7 @@ nav:
   - Deploy:
       - Prepare for production: production-checklist.md
       - Configure environments: environment.md
+      - Placement, resources and pod rules: pods.md
       - Connect applications: applications.md
       - Secure a stack: security.md
       - Secure a running cluster: secure-running-cluster.md

@@ -27,6 +27,7 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
 
     static final Option<Kind> KIND = Option.of("deployment");
     static final Option<String> SCHEDULE = Option.of("cronJob");
+    static final Option<Integer> DEADLINE = Option.of("deadline");
 
     private ApplicationStack(Options options) {
         super(options);
@@ -49,6 +50,16 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
 
     private static ApplicationStack named(String name, Kind kind) {
         return new ApplicationStack(options(name, "250m", "512Mi").orElse(KIND, kind));
+    }
+
+    /** Fails a run of a Job or CronJob after this time, including its retries. Default: none, so a stuck run blocks its CronJob. */
+    public ApplicationStack deadline(int seconds) {
+        return set(DEADLINE, seconds);
+    }
+
+    /** Undoes {@link #deadline}. */
+    public ApplicationStack withoutDeadline() {
+        return unset(DEADLINE);
     }
 
     @Override
@@ -82,6 +93,7 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
     protected Plan finish(Plan plan, Settings settings) {
         return settings.options().get(KIND) == Kind.DEPLOYMENT
                 ? plan
-                : plan.asTask(settings.options().find(SCHEDULE));
+                : plan.asTask(
+                        settings.options().find(SCHEDULE), settings.options().find(DEADLINE));
     }
 }

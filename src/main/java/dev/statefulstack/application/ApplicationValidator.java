@@ -23,6 +23,8 @@ final class ApplicationValidator extends ChecksBase {
             "the API server rejects the CronJob",
             "Kubernetes documentation: CronJob, schedule syntax");
 
+    private static final Rule DEADLINE = Rule.fatal("deadline-illegal", "a run needs time to finish", "statefulstack");
+
     ApplicationValidator(Settings settings, Report report) {
         super(settings, report);
     }
@@ -45,6 +47,12 @@ final class ApplicationValidator extends ChecksBase {
         }
         if (settings.options().get(ApplicationStack.KIND) != ApplicationStack.Kind.DEPLOYMENT) {
             job(process);
+            checkDeadline();
+        } else {
+            refuse(
+                    settings.options().setting(ApplicationStack.DEADLINE),
+                    "a Deployment's pods run without end",
+                    "remove the call");
         }
     }
 
@@ -61,6 +69,18 @@ final class ApplicationValidator extends ChecksBase {
         CronSchedule.Mistake mistake = text == null ? null : CronSchedule.mistakeIn(text);
         if (mistake != null) {
             add(SCHEDULE, schedule, "'" + text + "' is not a cron schedule: " + mistake.what(), mistake.fix());
+        }
+    }
+
+    private void checkDeadline() {
+        for (Setting<Integer> deadline : settings.options().given(ApplicationStack.DEADLINE)) {
+            if (deadline.get() < 1) {
+                add(
+                        DEADLINE,
+                        deadline,
+                        "the deadline is " + deadline.get() + " s",
+                        "use a positive number, or remove the call");
+            }
         }
     }
 

@@ -20,6 +20,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
@@ -328,6 +329,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     @Override
     protected CassandraStack copy(Options options) {
         return new CassandraStack(options);
+    }
+
+    @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        return MemoryUse.ofHeap(Memory.of(settings).heap() * Memory.MIB);
     }
 
     @Override

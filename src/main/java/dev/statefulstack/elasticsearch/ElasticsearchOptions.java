@@ -1,6 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.SecretKeys;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.NamedImage;
@@ -19,6 +20,7 @@ final class ElasticsearchOptions {
     static final Option<String> MASTER_MEMORY = Option.of("masterMemory");
     static final Option<String> MASTER_CPU = Option.of("masterCpu");
     static final Option<Disk> MASTER_STORAGE = Option.of("masterStorage");
+    static final Option<NodeConstraints> MASTER_NODES = Option.of("masterNodes");
     static final Option<List<String>> DATA_ROLES = Option.holding("dataRoles", "roles", roles -> roles);
     static final Option<String> HEAP = Option.of("heap");
     static final Option<String> JVM_OPTIONS = Option.holding("jvmOptions", "flags", ElasticsearchOptions::flags);

@@ -18,11 +18,14 @@ import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.plan.NodeConstraints;
+import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.ServerBase;
@@ -209,12 +212,13 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return set(ElasticsearchOptions.MASTERS, masters);
     }
 
-    /** Undoes {@link #dedicatedMasters}, the masters' sizes and {@link #dataRoles}. */
+    /** Undoes {@link #dedicatedMasters}, the masters' options and {@link #dataRoles}. */
     public ElasticsearchStack withoutDedicatedMasters() {
         return unset(ElasticsearchOptions.MASTERS)
                 .unset(ElasticsearchOptions.MASTER_MEMORY)
                 .unset(ElasticsearchOptions.MASTER_CPU)
                 .unset(ElasticsearchOptions.MASTER_STORAGE)
+                .unset(ElasticsearchOptions.MASTER_NODES)
                 .unset(ElasticsearchOptions.DATA_ROLES);
     }
 
@@ -246,6 +250,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
                 size == null || storageClass == null ? null : new ElasticsearchOptions.Disk(size, storageClass),
                 size,
                 storageClass);
+    }
+
+    /** Runs the dedicated masters on these Kubernetes nodes. The pool replaces all node selectors and tolerations for them. */
+    public ElasticsearchStack masterNodes(NodePool pool) {
+        return record(ElasticsearchOptions.MASTER_NODES, NodeConstraints.of(pool), pool);
     }
 
     /**
@@ -427,6 +436,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        return MemoryUse.ofHeap(Topology.of(settings).clientSet().heap().mebibytes() << 20);
+    }
+
+    @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
         return shape.size("1280Mi")
                 .reset(
@@ -434,6 +448,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
                         ElasticsearchOptions.MASTER_MEMORY,
                         ElasticsearchOptions.MASTER_CPU,
                         ElasticsearchOptions.MASTER_STORAGE,
+                        ElasticsearchOptions.MASTER_NODES,
                         ElasticsearchOptions.DATA_ROLES,
                         ElasticsearchOptions.FOUNDING_REPLICAS,
                         ElasticsearchOptions.HEAP)
@@ -503,7 +518,10 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected Plan plan(Settings settings) {
-        return new ElasticsearchPlanner(settings).plan();
+        Plan plan = new ElasticsearchPlanner(settings).plan();
+        return settings.options().find(ElasticsearchOptions.MASTERS) == null
+                ? plan
+                : plan.withFirstGroupOn(settings.options().find(ElasticsearchOptions.MASTER_NODES));
     }
 
     @Override

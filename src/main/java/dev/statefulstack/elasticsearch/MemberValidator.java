@@ -209,6 +209,7 @@ final class MemberValidator extends ChecksBase {
             withoutMasters(ElasticsearchOptions.MASTER_MEMORY);
             withoutMasters(ElasticsearchOptions.MASTER_CPU);
             withoutMasters(ElasticsearchOptions.MASTER_STORAGE);
+            withoutMasters(ElasticsearchOptions.MASTER_NODES);
             withoutMasters(ElasticsearchOptions.DATA_ROLES);
         }
     }

@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.SecretKeys;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.NamedImage;
@@ -43,6 +44,8 @@ final class KafkaOptions {
         }
     });
     static final Option<Size> CONTROLLER_SIZE = Option.of("controllerSize");
+    static final Option<NodeConstraints> CONTROLLER_NODES = Option.of("controllerNodes");
+    static final Option<String> CONTROLLER_STORAGE_CLASS = Option.of("controllerStorageClass");
 
     static final Option<ExtraListener> LISTENER = Option.of("listener");
 

@@ -269,6 +269,7 @@ final class KafkaPlanner {
 
     private NodeGroup controllers(int count) {
         KafkaOptions.Size size = settings.options().get(KafkaOptions.CONTROLLER_SIZE);
+        String storageClass = settings.options().find(KafkaOptions.CONTROLLER_STORAGE_CLASS);
         return nodes(
                 NodeGroup.Kind.CONTROLLER,
                 part(CONTROLLER, count, 0),
@@ -277,7 +278,9 @@ final class KafkaPlanner {
                         "data",
                         ImageFamily.DATA,
                         size.storage(),
-                        settings.claim("data", ImageFamily.DATA).storageClass()));
+                        storageClass != null
+                                ? storageClass
+                                : settings.claim("data", ImageFamily.DATA).storageClass()));
     }
 
     private NodeGroup brokers(Identity identity) {

@@ -15,12 +15,16 @@ import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.plan.NodeConstraints;
+import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
@@ -30,6 +34,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -192,9 +197,22 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                 storage);
     }
 
-    /** Undoes {@link #dedicatedControllers} and {@link #controllerSize}: every node is broker and controller. */
+    /** Runs the dedicated controllers on these Kubernetes nodes. The pool replaces all node selectors and tolerations for them. */
+    public KafkaStack controllerNodes(NodePool pool) {
+        return record(KafkaOptions.CONTROLLER_NODES, NodeConstraints.of(pool), pool);
+    }
+
+    /** Sets the StorageClass of the dedicated controllers. Default: that of the brokers. */
+    public KafkaStack controllerStorageClass(String storageClass) {
+        return set(KafkaOptions.CONTROLLER_STORAGE_CLASS, storageClass);
+    }
+
+    /** Undoes {@link #dedicatedControllers} and the controllers' options: every node is broker and controller. */
     public KafkaStack withoutDedicatedControllers() {
-        return unset(KafkaOptions.CONTROLLERS).unset(KafkaOptions.CONTROLLER_SIZE);
+        return unset(KafkaOptions.CONTROLLERS)
+                .unset(KafkaOptions.CONTROLLER_SIZE)
+                .unset(KafkaOptions.CONTROLLER_NODES)
+                .unset(KafkaOptions.CONTROLLER_STORAGE_CLASS);
     }
 
     /**
@@ -654,11 +672,20 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        String heap = settings.options().find(KafkaOptions.HEAP);
+        return MemoryUse.ofHeap(
+                heap == null ? MemoryUse.limit(settings) / 2 : Objects.requireNonNull(Quantities.parseBytes(heap)));
+    }
+
+    @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
         DevelopmentShape small = shape.size("1Gi")
                 .reset(
                         KafkaOptions.CONTROLLERS,
                         KafkaOptions.CONTROLLER_SIZE,
+                        KafkaOptions.CONTROLLER_NODES,
+                        KafkaOptions.CONTROLLER_STORAGE_CLASS,
                         KafkaOptions.MORE_BROKERS,
                         KafkaOptions.RACKS,
                         KafkaOptions.HEAP)
@@ -745,7 +772,10 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     @Override
     protected Plan plan(Settings settings) {
-        return new KafkaPlanner(settings).plan();
+        Plan plan = new KafkaPlanner(settings).plan();
+        return settings.options().find(KafkaOptions.CONTROLLERS) == null
+                ? plan
+                : plan.withFirstGroupOn(settings.options().find(KafkaOptions.CONTROLLER_NODES));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.ChecksBase;
@@ -199,10 +200,15 @@ final class KafkaValidator extends ChecksBase {
     /** Reports options for features that are not enabled. */
     private void unread() {
         if (settings.options().setting(KafkaOptions.CONTROLLERS) == null) {
-            reportNoEffect(
-                    settings.options().explicit(KafkaOptions.CONTROLLER_SIZE),
-                    "the stack has no dedicated controllers",
-                    "call .dedicatedControllers(3), or remove the call");
+            for (Option<?> option : List.of(
+                    KafkaOptions.CONTROLLER_SIZE,
+                    KafkaOptions.CONTROLLER_NODES,
+                    KafkaOptions.CONTROLLER_STORAGE_CLASS)) {
+                reportNoEffect(
+                        settings.options().explicit(option),
+                        "the stack has no dedicated controllers",
+                        "call .dedicatedControllers(3), or remove the call");
+            }
         }
         if (settings.options().setting(KafkaOptions.EXTERNAL) == null) {
             reportNoEffect(
@@ -300,6 +306,11 @@ final class KafkaValidator extends ChecksBase {
                     Counts.of(replicas.value(), "broker holds", "brokers hold")
                             + " fewer than three replicas of each partition",
                     "use .replicas(3) or more");
+        }
+        for (Setting<String> name : settings.options().given(KafkaOptions.CONTROLLER_STORAGE_CLASS)) {
+            if (!Names.isStorageClass(name.get())) {
+                illegalName(name, name.get());
+            }
         }
         Setting<KafkaOptions.Size> setting = settings.options().setting(KafkaOptions.CONTROLLER_SIZE);
         KafkaOptions.Size size = setting == null ? null : setting.value();

@@ -176,9 +176,9 @@ public record Plan(TargetCluster target, Labels labels, Placement placement, Pro
     }
 
     /** Returns a copy whose only group runs as a Job, or as a CronJob if there is a schedule. */
-    public Plan asTask(@Nullable String schedule) {
+    public Plan asTask(@Nullable String schedule, @Nullable Integer deadline) {
         Group group = groups().get(0);
-        Task task = new Task(Task.MAIN, group.container(), group.storage(), List.of(), schedule);
+        Task task = new Task(Task.MAIN, group.container(), group.storage(), List.of(), schedule, false, deadline);
         Parts with = new Parts(
                 List.of(),
                 List.of(),
@@ -211,6 +211,13 @@ public record Plan(TargetCluster target, Labels labels, Placement placement, Pro
                 placement.withRbac(grants.isEmpty() ? "default" : labels.stack(), grants),
                 protection,
                 parts);
+    }
+
+    /** Returns a copy whose first group, that of the dedicated controllers or masters, runs on these nodes; null changes nothing. */
+    public Plan withFirstGroupOn(@Nullable NodeConstraints nodes) {
+        return nodes == null
+                ? this
+                : new Plan(target, labels, placement.withNodes(groups().get(0), nodes), protection, parts);
     }
 
     /** Returns a copy whose NetworkPolicies also let members reach each other on these ports. */

@@ -41,6 +41,13 @@ public final class Quantities {
         return exponent ? BigDecimal.ONE.scaleByPowerOfTen(Integer.parseInt(suffix.substring(1))) : null;
     }
 
+    /** Returns the first if it is the larger amount, and otherwise the second. */
+    public static String larger(String one, String other) {
+        BigDecimal first = parse(one);
+        BigDecimal second = parse(other);
+        return first != null && second != null && first.compareTo(second) > 0 ? one : other;
+    }
+
     /** Whether both are the same amount. */
     public static boolean isEqual(String one, String other) {
         BigDecimal first = parse(one);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param purpose the suffix of its name
  * @param reaches the member ports that it connects to
  * @param schedule the CronJob's schedule, or null for a Job. A Job's template is immutable, so a changed Job runs under a new name
- * @param isBackup whether it is a backup or a restore test: these run in UTC, have a deadline, and keep the pod of a failed run
+ * @param isBackup whether it is a backup or a restore test: these run in UTC, and keep the pod of a failed run
+ * @param deadline the seconds after which a run fails; null for no limit
  */
 @Internal
 public record Task(
@@ -21,7 +22,11 @@ public record Task(
         Storage storage,
         List<Port> reaches,
         @Nullable String schedule,
-        boolean isBackup) {
+        boolean isBackup,
+        @Nullable Integer deadline) {
+    /** A run that hangs would block all later ones. This leaves time for large data, and ends before the next daily run. */
+    private static final int SCHEDULED_SECONDS = 23 * 3600;
+
     /** The length of a Job name's suffix: a dash and a checksum. */
     public static final int CHECKSUM = 9;
 
@@ -30,6 +35,16 @@ public record Task(
 
     public Task {
         reaches = List.copyOf(reaches);
+    }
+
+    public Task(
+            String purpose,
+            Container container,
+            Storage storage,
+            List<Port> reaches,
+            @Nullable String schedule,
+            boolean isBackup) {
+        this(purpose, container, storage, reaches, schedule, isBackup, isBackup ? SCHEDULED_SECONDS : null);
     }
 
     public Task(String purpose, Container container, Storage storage, List<Port> reaches, @Nullable String schedule) {

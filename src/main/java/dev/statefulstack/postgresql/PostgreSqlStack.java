@@ -27,6 +27,7 @@ import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
@@ -338,6 +339,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     @Override
     protected PostgreSqlStack copy(Options options) {
         return new PostgreSqlStack(options);
+    }
+
+    @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        return new MemoryUse("shared_buffers", MemoryUse.limit(settings) / 4)
+                .orConfigured(PostgreSqlConfig.custom(settings.options()).get("shared_buffers"), 8192, "");
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.statefulstack.plan.PortRange;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import java.util.Collections;
@@ -151,8 +152,7 @@ final class RabbitMqConfig {
     private void limits() {
         Long memory = Quantities.parseBytes(settings.resources().memory());
         if (memory != null) {
-            long headroom = Math.min(memory / 5, 2 * GIBI);
-            lines.put("total_memory_available_override_value", (memory - headroom) / MEBI + "MiB");
+            lines.put("total_memory_available_override_value", available(memory) / MEBI + "MiB");
         }
         Long disk = Quantities.parseBytes(settings.storageSize());
         if (disk != null) {
@@ -191,5 +191,19 @@ final class RabbitMqConfig {
             lines.put(protocol + "listeners.tcp", "none");
         }
         lines.put(protocol + "listeners.ssl.default", Integer.toString(port));
+    }
+
+    private static long available(long limit) {
+        return limit - Math.min(limit / 5, 2 * GIBI);
+    }
+
+    /** Returns the memory that a node uses before it blocks publishers. */
+    static MemoryUse watermark(Settings settings) {
+        Map<String, String> config = settings.options().sorted(RabbitMqStack.CONFIG);
+        String decimalUnits = "[kmgt]b";
+        MemoryUse total = new MemoryUse("vm_memory_high_watermark", available(MemoryUse.limit(settings)))
+                .orConfigured(config.get("total_memory_available_override_value"), 1, decimalUnits);
+        return total.orConfigured(config.getOrDefault(total.what() + ".relative", "0.6"), total.bytes(), decimalUnits)
+                .orConfigured(config.get(total.what() + ".absolute"), 1, decimalUnits);
     }
 }

@@ -33,6 +33,7 @@ import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
@@ -348,6 +349,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected RabbitMqStack copy(Options options) {
         return new RabbitMqStack(options);
+    }
+
+    @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        return RabbitMqConfig.watermark(settings);
     }
 
     @Override

@@ -129,7 +129,8 @@ final class BackupPlanner {
                 ? new Resources(
                         OF_JOB.cpu(),
                         null,
-                        larger(member.container().resources().memory()))
+                        Quantities.larger(member.container().resources().memoryRequest(), OF_JOB.memory()),
+                        Quantities.larger(member.container().resources().memory(), OF_JOB.memory()))
                 : OF_JOB;
         List<Env> ca = List.of(BackupFiles.KUBERNETES_CA);
         return List.of(
@@ -142,13 +143,6 @@ final class BackupPlanner {
                         volumes.with(scratch),
                         ofTest,
                         backup.testSchedule(settings.minute())));
-    }
-
-    private static String larger(String memory) {
-        return Objects.requireNonNull(Quantities.parseBytes(memory))
-                        > Objects.requireNonNull(Quantities.parseBytes(OF_JOB.memory()))
-                ? memory
-                : OF_JOB.memory();
     }
 
     private Task task(

@@ -8,6 +8,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Login;
+import dev.statefulstack.plan.NodeLabel;
 import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.PrometheusSettings;
@@ -15,7 +16,10 @@ import dev.statefulstack.plan.RestoreSettings;
 import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,6 +39,8 @@ final class CommonOptions {
     static final Option<Disk> STORAGE = Option.of("storage");
     static final Option<Cpu> CPU = Option.of("cpu");
     static final Option<String> MEMORY = Option.of("memory");
+    static final Option<String> MEMORY_REQUEST = Option.of("memory");
+    static final Option<String> DEFAULT_CPU_LIMIT = Option.of("defaultCpuLimit");
     static final Option<Env> ENV = Option.of("env");
     static final Option<Env> ENV_FROM_SECRET = ENV.called("envFromSecret");
     static final Option<Env> ENV_FROM_CONFIG_MAP = ENV.called("envFromConfigMap");
@@ -50,7 +56,10 @@ final class CommonOptions {
     static final Option<KeyValue> ANNOTATION = Option.of("annotation");
     static final Option<KeyValue> POD_ANNOTATION = Option.of("podAnnotation");
     static final Option<String> SERVICE_ACCOUNT = Option.of("serviceAccount");
-    static final Option<KeyValue> NODE_SELECTOR = Option.of("nodeSelector");
+    static final Option<NodeLabel> NODE_SELECTOR = Option.of("nodeSelector");
+    static final Option<NodeLabel> NODE_SELECTOR_IN = NODE_SELECTOR.called("nodeSelectorIn");
+    static final Option<NodeLabel> NODE_SELECTOR_EXISTS = NODE_SELECTOR.called("nodeSelectorExists");
+    static final Option<Boolean> NODE_SPREAD = Option.of("requireNodeSpread");
     static final Option<Toleration> TOLERATION = Option.of("toleration");
     static final Option<Placement.ZoneSpread> ZONES = Option.of("zoneSpread");
     static final Option<String> PULL_SECRET = Option.of("pullSecret");
@@ -78,6 +87,7 @@ final class CommonOptions {
     static final Option<RestoreSettings> RESTORE = Option.of("restoredFrom");
 
     static final Option<Edit<?>> EDIT = Option.of("edit");
+    static final Option<Consumer<? super PodTemplateSpec>> EDIT_PODS = Option.of("editPods");
     static final Option<KeyValue> ALLOW = Option.of("allow");
 
     /** This option and the next three exist only on environments. */
@@ -99,8 +109,8 @@ final class CommonOptions {
     static final Option<StackBase<?>> FULL_SIZE = Option.of("development");
 
     /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */
-    private static final List<Option<?>> MERGED =
-            List.of(LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY);
+    private static final List<Option<?>> MERGED = List.of(
+            LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY, EDIT_PODS);
 
     /** A volume's size and StorageClass; null for the default StorageClass. */
     record Disk(String size, @Nullable String storageClass) {}
@@ -138,6 +148,14 @@ final class CommonOptions {
         // This is the default, so the first call may not have set it.
         names.remove("scrapedFrom monitoring");
         return names;
+    }
+
+    /** Returns the arguments of a call with a key and any number of values. */
+    static @Nullable Object[] arguments(@Nullable String key, String @Nullable [] values) {
+        List<@Nullable Object> all = new ArrayList<>();
+        all.add(key);
+        all.addAll(values == null ? Collections.singletonList(null) : Arrays.asList(values));
+        return all.toArray();
     }
 
     static boolean isMerged(Option<?> option) {

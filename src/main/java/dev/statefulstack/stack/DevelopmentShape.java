@@ -54,7 +54,7 @@ public final class DevelopmentShape {
                 .orElse(
                         CommonOptions.STORAGE,
                         new CommonOptions.Disk(STORAGE, disk == null ? null : disk.storageClass()));
-        return with(small).set(CommonOptions.MEMORY, memory);
+        return with(small).reset(CommonOptions.MEMORY_REQUEST).set(CommonOptions.MEMORY, memory);
     }
 
     /** Replaces all values of the option. */

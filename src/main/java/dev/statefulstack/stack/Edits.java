@@ -4,6 +4,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.resources.Images;
 import dev.statefulstack.internal.model.resources.ModelWalker;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
@@ -12,6 +13,8 @@ import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +58,10 @@ final class Edits {
     }
 
     void apply(List<HasMetadata> resources) {
+        for (Setting<Consumer<? super PodTemplateSpec>> setting :
+                settings.options().given(CommonOptions.EDIT_PODS)) {
+            editPods(setting, resources);
+        }
         for (Setting<CommonOptions.Edit<?>> setting : settings.options().given(CommonOptions.EDIT)) {
             CommonOptions.Edit<?> edit = setting.get();
             if (!apply(edit, setting, resources) && !isRemovedForDevelopment(edit)) {
@@ -65,6 +72,34 @@ final class Edits {
                                 + list(resources),
                         "edit one of these objects"));
             }
+        }
+    }
+
+    private void editPods(Setting<Consumer<? super PodTemplateSpec>> setting, List<HasMetadata> resources) {
+        boolean hasEffect = false;
+        for (HasMetadata resource : resources) {
+            PodTemplateSpec template = Images.template(resource);
+            if (template == null) {
+                continue;
+            }
+            MapNode before = walk(resource);
+            if (!run(template, setting.get(), setting)) {
+                return;
+            }
+            MapNode after = walk(resource);
+            if (after != null && !after.equals(before)) {
+                hasEffect = true;
+                lines.put(resource, setting.origin());
+                checkWritable(resource, after);
+            }
+        }
+        // An environment's edit may be meant for the pods of other stacks.
+        if (!hasEffect && !setting.isShared() && settings.options().find(CommonOptions.DEVELOPMENT) == null) {
+            report.add(settings.finding(
+                    CHANGES_NOTHING,
+                    setting,
+                    "the edit did not change any pod template",
+                    "use setters, such as pod.getSpec().setRuntimeClassName(\"gvisor\")"));
         }
     }
 
@@ -134,14 +169,7 @@ final class Edits {
     private <T> void change(
             HasMetadata resource, T typed, Consumer<? super T> change, Setting<CommonOptions.Edit<?>> setting) {
         MapNode before = walk(resource);
-        try {
-            change.accept(typed);
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
-            report.add(settings.finding(
-                    FAILED,
-                    setting,
-                    "the edit threw " + e,
-                    "fix the lambda at that line; fields that the stack does not use are null or empty"));
+        if (!run(typed, change, setting)) {
             return;
         }
         lines.put(resource, setting.origin());
@@ -153,14 +181,40 @@ final class Edits {
         }
     }
 
-    private void compare(HasMetadata resource, MapNode before, MapNode after, Setting<CommonOptions.Edit<?>> setting) {
+    /** Runs the user's code, and returns whether it succeeded. */
+    private <T> boolean run(T target, Consumer<? super T> change, Setting<?> setting) {
         try {
-            YamlWriter.write(after, new StringBuilder());
+            change.accept(target);
+            return true;
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            report.add(settings.finding(
+                    FAILED,
+                    setting,
+                    "the edit threw " + e,
+                    "fix the lambda at that line; fields that the stack does not use are null or empty"));
+            return false;
+        }
+    }
+
+    private void checkWritable(HasMetadata resource, MapNode tree) {
+        try {
+            YamlWriter.write(tree, new StringBuilder());
         } catch (IllegalArgumentException e) {
             unwritable(resource, e);
         }
+    }
+
+    /** Whether the field is the size of a pooler, proxy or exporter, whose pods no list names. */
+    private boolean isSizeOfHelper(HasMetadata resource, String[] path) {
+        return resource instanceof Deployment
+                && !nameOf(resource).equals(settings.name())
+                && path[1].equals("replicas");
+    }
+
+    private void compare(HasMetadata resource, MapNode before, MapNode after, Setting<CommonOptions.Edit<?>> setting) {
+        checkWritable(resource, after);
         for (String[] path : IDENTITY) {
-            if (!Objects.equals(Nodes.find(before, path), Nodes.find(after, path))) {
+            if (!Objects.equals(Nodes.find(before, path), Nodes.find(after, path)) && !isSizeOfHelper(resource, path)) {
                 report.add(settings.finding(
                         CHANGES_NAMES,
                         setting,

@@ -3,17 +3,20 @@ package dev.statefulstack.stack;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.plan.Backup;
+import dev.statefulstack.plan.NodeLabel;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -154,7 +157,20 @@ public final class Environment {
 
     /** Schedules all pods only on Kubernetes nodes with this label. Call it once for each label. */
     public Environment nodeSelector(String key, String value) {
-        return put(CommonOptions.NODE_SELECTOR, StackBase.entry(key, value), key, value);
+        return put(CommonOptions.NODE_SELECTOR, NodeLabel.of(key, NodeLabel.Match.EQUALS, value), key, value);
+    }
+
+    /** Schedules all pods only on Kubernetes nodes whose label has one of these values. It replaces an earlier selector of this key. */
+    public Environment nodeSelectorIn(String key, String... values) {
+        return put(
+                CommonOptions.NODE_SELECTOR_IN,
+                NodeLabel.of(key, NodeLabel.Match.IN, values),
+                CommonOptions.arguments(key, values));
+    }
+
+    /** Schedules all pods only on Kubernetes nodes that have this label, with any value. */
+    public Environment nodeSelectorExists(String key) {
+        return put(CommonOptions.NODE_SELECTOR_EXISTS, NodeLabel.of(key, NodeLabel.Match.EXISTS), key);
     }
 
     /** Adds a toleration to all pods for the taint with this key and any value. */
@@ -168,6 +184,21 @@ public final class Environment {
         Toleration toleration =
                 key == null || value == null || effect == null ? null : new Toleration(key, value, effect);
         return with(shared.add(CommonOptions.TOLERATION, toleration, CallSite.ofUser(), key, value, effect));
+    }
+
+    /** Keeps the members of each quorum or replica set on different Kubernetes nodes. */
+    public Environment requireNodeSpread() {
+        return with(shared.set(CommonOptions.NODE_SPREAD, true, CallSite.ofUser()));
+    }
+
+    /** Sets the CPU limit of every container that has none. A container that requests more is limited to its request. */
+    public Environment defaultCpuLimit(String limit) {
+        return with(shared.set(CommonOptions.DEFAULT_CPU_LIMIT, limit, CallSite.ofUser(), limit));
+    }
+
+    /** Modifies every pod template of the stacks, including those of Jobs, exporters and procedures. The stacks' edits run afterwards. */
+    public Environment editPods(Consumer<? super PodTemplateSpec> change) {
+        return with(shared.add(CommonOptions.EDIT_PODS, change, CallSite.ofUser(), change));
     }
 
     /** Sets the PriorityClass of all pods. */

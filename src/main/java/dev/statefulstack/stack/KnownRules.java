@@ -38,6 +38,7 @@ public final class KnownRules {
                 ExtraEnv.class,
                 ImageVersions.class,
                 Edits.class,
+                PodValidator.class,
                 Stop.class,
                 ContentNames.class,
                 ConfigReaders.class,

@@ -14,6 +14,8 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.NodeConstraints;
+import dev.statefulstack.plan.NodeLabel;
 import dev.statefulstack.plan.PrometheusSettings;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.SecretKeys;
@@ -108,6 +110,10 @@ final class OptionValidator extends ChecksBase {
             }
             if (setting.isExplicit() && setting.value() instanceof SecretKeys keys) {
                 passwords(setting, keys);
+            }
+            if (setting.value() instanceof NodeConstraints nodes) {
+                nodes.labels().forEach(label -> nodeLabel(setting, label));
+                nodes.tolerations().forEach(toleration -> toleration(setting, toleration));
             }
             for (Object argument : setting.arguments()) {
                 if (argument instanceof String text && !Names.isUnicode(text)) {
@@ -260,6 +266,20 @@ final class OptionValidator extends ChecksBase {
         for (Setting<CommonOptions.Cpu> cpu : options.given(CommonOptions.CPU)) {
             cpu(cpu, cpu.get());
         }
+        for (Setting<String> limit : options.given(CommonOptions.DEFAULT_CPU_LIMIT)) {
+            cores(limit, limit.get(), false);
+        }
+        for (Setting<String> request : options.given(CommonOptions.MEMORY_REQUEST)) {
+            bytes(request, request.get(), "4Gi");
+            String limit = options.get(CommonOptions.MEMORY);
+            if (!Quantities.larger(request.get(), limit).equals(limit)) {
+                add(
+                        AmountRules.OVER_LIMIT,
+                        request,
+                        "the request " + request.get() + " is above the limit " + limit,
+                        "raise the limit, or lower the request");
+            }
+        }
     }
 
     private void bytes(Setting<?> setting, String text, String example) {
@@ -346,8 +366,8 @@ final class OptionValidator extends ChecksBase {
         for (Setting<KeyValue> label : options.given(CommonOptions.LABEL)) {
             ownLabel(label, label.get());
         }
-        for (Setting<KeyValue> selector : options.given(CommonOptions.NODE_SELECTOR)) {
-            label(selector, selector.get());
+        for (Setting<NodeLabel> selector : options.given(CommonOptions.NODE_SELECTOR)) {
+            nodeLabel(selector, selector.get());
         }
         for (Option<KeyValue> option : List.of(CommonOptions.ANNOTATION, CommonOptions.POD_ANNOTATION)) {
             for (Setting<KeyValue> annotation : options.given(option)) {
@@ -439,8 +459,26 @@ final class OptionValidator extends ChecksBase {
         }
         clients();
         for (Setting<Toleration> toleration : options.given(CommonOptions.TOLERATION)) {
-            Toleration value = toleration.get();
-            label(toleration, new KeyValue(value.key(), value.value() == null ? "" : value.value()));
+            toleration(toleration, toleration.get());
+        }
+    }
+
+    private void toleration(Setting<?> setting, Toleration toleration) {
+        label(setting, new KeyValue(toleration.key(), toleration.value() == null ? "" : toleration.value()));
+    }
+
+    private void nodeLabel(Setting<?> setting, NodeLabel label) {
+        if (label.match() == NodeLabel.Match.IN && label.values().isEmpty()) {
+            add(
+                    LABEL,
+                    setting,
+                    "the selector of '" + label.key() + "' has no values",
+                    "name the values, or call .nodeSelectorExists(key) for any");
+        }
+        if (key(setting, label.key(), Names.isQualifiedName(label.key()))) {
+            for (String value : label.values()) {
+                label(setting, new KeyValue(label.key(), value));
+            }
         }
     }
 

@@ -76,9 +76,11 @@ record Pipeline(
         }
         Inventory all = new Inventory(documents, settings.kubernetesVersion());
         GeneralChecks.run(all);
+        PodValidator.check(stack, settings, all.workloads(), report);
         if (allFindings
                 || stack.runsCustomImage()
-                || !settings.options().all(CommonOptions.EDIT).isEmpty()) {
+                || !settings.options().all(CommonOptions.EDIT).isEmpty()
+                || !settings.options().all(CommonOptions.EDIT_PODS).isEmpty()) {
             GeneralChecks.runRest(documents, stack.systems());
         }
         for (ManifestCheck check : stack.checks()) {

@@ -17,6 +17,7 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Login;
+import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
@@ -32,6 +33,7 @@ import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.TargetCluster;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -203,7 +205,12 @@ public final class Settings {
 
     public Resources resources() {
         CommonOptions.Cpu cpu = options.get(CommonOptions.CPU);
-        return new Resources(cpu.request(), cpu.limit(), options.get(CommonOptions.MEMORY));
+        String memory = options.get(CommonOptions.MEMORY);
+        return new Resources(
+                cpu.request(),
+                cpu.limit(),
+                Objects.requireNonNullElse(options.find(CommonOptions.MEMORY_REQUEST), memory),
+                memory);
     }
 
     /** The size of each member's volume, of a system that always has one. */
@@ -250,9 +257,12 @@ public final class Settings {
                 map(CommonOptions.POD_ANNOTATION),
                 ofEnvironment(CommonOptions.POD_ANNOTATION));
         Placement placement = new Placement(
-                map(CommonOptions.NODE_SELECTOR),
-                options.values(CommonOptions.TOLERATION),
+                new NodeConstraints(
+                        options.values(CommonOptions.NODE_SELECTOR), options.values(CommonOptions.TOLERATION)),
+                Collections.emptyMap(),
                 options.get(CommonOptions.ZONES),
+                Boolean.TRUE.equals(options.find(CommonOptions.NODE_SPREAD)),
+                options.find(CommonOptions.DEFAULT_CPU_LIMIT),
                 options.find(CommonOptions.SERVICE_ACCOUNT),
                 options.values(CommonOptions.PULL_SECRET),
                 options.find(CommonOptions.PRIORITY_CLASS),

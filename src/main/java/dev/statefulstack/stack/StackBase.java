@@ -16,6 +16,7 @@ import dev.statefulstack.plan.DnsRecord;
 import dev.statefulstack.plan.DnsRecords;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.NodeLabel;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Placement;
@@ -25,6 +26,7 @@ import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -117,6 +119,11 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      */
     protected DevelopmentShape development(DevelopmentShape shape) {
         return shape;
+    }
+
+    /** Returns the heap or the buffers that a member fills. Called only with valid options. Default: a heap in the variables. */
+    protected MemoryUse memoryUse(Settings settings) {
+        return MemoryUse.ofJavaOptions(settings);
     }
 
     /** Returns the system's alerts and dashboard panels. Called only if monitoring is enabled. Default: none. */
@@ -241,7 +248,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return record(CommonOptions.CPU, request == null ? null : new CommonOptions.Cpu(request, null), request);
     }
 
-    /** Sets the CPU request and the CPU limit of each pod. */
+    /** Sets the CPU request and limit of each member's main and init containers. For all others, see {@link #defaultCpuLimit}. */
     public S cpu(String request, String limit) {
         return record(
                 CommonOptions.CPU,
@@ -251,12 +258,36 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
+     * Sets the CPU limit of every container that has none, including sidecars, init containers, Jobs and the pods that commands create.
+     * A container that requests more is limited to its request.
+     */
+    public S defaultCpuLimit(String limit) {
+        return set(CommonOptions.DEFAULT_CPU_LIMIT, limit);
+    }
+
+    /** Undoes {@link #defaultCpuLimit}. */
+    public S withoutDefaultCpuLimit() {
+        return unset(CommonOptions.DEFAULT_CPU_LIMIT);
+    }
+
+    /**
      * Sets both the memory request and the memory limit of each pod.
      *
      * @param memory a Kubernetes quantity such as {@code 4Gi}
      */
     public S memory(String memory) {
-        return set(CommonOptions.MEMORY, memory);
+        return unset(CommonOptions.MEMORY_REQUEST).set(CommonOptions.MEMORY, memory);
+    }
+
+    /**
+     * Sets the memory request and limit of each member's main and init containers. The heap and the buffers follow the limit, and get a
+     * warning if they exceed the request.
+     */
+    public S memory(String request, String limit) {
+        return request == null || limit == null
+                ? unset(CommonOptions.MEMORY_REQUEST).record(CommonOptions.MEMORY, null, request, limit)
+                : record(CommonOptions.MEMORY, limit, request, limit)
+                        .record(CommonOptions.MEMORY_REQUEST, request, request, limit);
     }
 
     /**
@@ -320,7 +351,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return unset(CommonOptions.ANNOTATION, key, "withoutAnnotation");
     }
 
-    /** Adds an annotation to the pods, or replaces its value. Changing it restarts the pods. */
+    /** Adds an annotation to the pods, except those of added Jobs and exporters, or replaces its value. Changing it restarts the pods. */
     public S podAnnotation(String key, String value) {
         return put(CommonOptions.POD_ANNOTATION, entry(key, value), key, value);
     }
@@ -343,10 +374,23 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Schedules the pods only on Kubernetes nodes with this label. Call it once for each label. */
     public S nodeSelector(String key, String value) {
-        return put(CommonOptions.NODE_SELECTOR, entry(key, value), key, value);
+        return put(CommonOptions.NODE_SELECTOR, NodeLabel.of(key, NodeLabel.Match.EQUALS, value), key, value);
     }
 
-    /** Removes a label that {@link #nodeSelector} added. An unknown key causes a finding. */
+    /** Schedules the pods only on Kubernetes nodes whose label has one of these values. It replaces an earlier selector of this key. */
+    public S nodeSelectorIn(String key, String... values) {
+        return put(
+                CommonOptions.NODE_SELECTOR_IN,
+                NodeLabel.of(key, NodeLabel.Match.IN, values),
+                CommonOptions.arguments(key, values));
+    }
+
+    /** Schedules the pods only on Kubernetes nodes that have this label, with any value. */
+    public S nodeSelectorExists(String key) {
+        return put(CommonOptions.NODE_SELECTOR_EXISTS, NodeLabel.of(key, NodeLabel.Match.EXISTS), key);
+    }
+
+    /** Removes the node selector of this key. An unknown key causes a finding. */
     public S withoutNodeSelector(String key) {
         return unset(CommonOptions.NODE_SELECTOR, key, "withoutNodeSelector");
     }
@@ -386,6 +430,16 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      */
     public S requireZoneSpread() {
         return record(CommonOptions.ZONES, Placement.ZoneSpread.REQUIRED);
+    }
+
+    /** Keeps the members of each quorum or replica set on different Kubernetes nodes. A member without a free node stays Pending. */
+    public S requireNodeSpread() {
+        return record(CommonOptions.NODE_SPREAD, true);
+    }
+
+    /** Spreads the pods across Kubernetes nodes if possible. This is the default, and reverts {@link #requireNodeSpread}. */
+    public S preferNodeSpread() {
+        return record(CommonOptions.NODE_SPREAD.called("preferNodeSpread"), false);
     }
 
     /** Adds an image pull Secret. It must exist in the stack's namespace. */
@@ -520,6 +574,23 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 "withoutEdit",
                 type,
                 name);
+    }
+
+    /**
+     * Modifies every pod template, including those of Jobs, exporters and procedures. Calls run in order, after those of the environment
+     * and before {@link #edit}.
+     *
+     * <pre>{@code
+     * stack.editPods(pod -> pod.getSpec().setRuntimeClassName("gvisor"))
+     * }</pre>
+     */
+    public S editPods(Consumer<? super PodTemplateSpec> change) {
+        return add(CommonOptions.EDIT_PODS, change, change);
+    }
+
+    /** Removes the stack's calls of {@link #editPods}. */
+    public S withoutEditPods() {
+        return unset(CommonOptions.EDIT_PODS);
     }
 
     /**

@@ -35,6 +35,7 @@ import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
@@ -256,6 +257,12 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     @Override
     protected ValkeyStack copy(Options options) {
         return new ValkeyStack(system, options);
+    }
+
+    @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        return new MemoryUse("maxmemory", MemoryUse.limit(settings) * 6 / 10)
+                .orConfigured(settings.options().sorted(CONFIG).get("maxmemory"), 1, "[kmg]");
     }
 
     @Override

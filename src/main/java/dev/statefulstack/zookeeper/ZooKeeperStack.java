@@ -27,7 +27,9 @@ import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.JvmOptions;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
@@ -111,6 +113,19 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     @Override
     protected ZooKeeperStack copy(Options options) {
         return new ZooKeeperStack(options);
+    }
+
+    @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        // The default of zkEnv.sh.
+        MemoryUse heap = MemoryUse.ofHeap(1000L << 20);
+        for (Setting<Env> variable : settings.envSettings()) {
+            if (variable.get().name().equals("ZK_SERVER_HEAP")) {
+                heap = heap.orConfigured(
+                        variable.get().source() instanceof Env.Text value ? value.text() : "", 1 << 20, "");
+            }
+        }
+        return heap;
     }
 
     @Override

@@ -60,7 +60,8 @@ class ApplicationTest {
 
     @Test
     void aCronJobHasTheStacksName() {
-        ApplicationStack report = complete(StatefulStack.cronJob("report", "30 2 * * MON-FRI"));
+        ApplicationStack report =
+                complete(StatefulStack.cronJob("report", "30 2 * * MON-FRI").deadline(600));
         assertThat(report.findings()).isEmpty();
         assertThat(report.resources()).singleElement().isInstanceOfSatisfying(CronJob.class, job -> {
             assertThat(job.getMetadata().getName()).isEqualTo("report");

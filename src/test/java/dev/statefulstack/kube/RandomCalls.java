@@ -9,6 +9,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.stack.AnyStack;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Array;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -123,6 +125,11 @@ final class RandomCalls {
         if (type == Grant[].class) {
             Call.Argument grant = made(Grant.class);
             return new Call.Argument(new Grant[] {(Grant) grant.value()}, grant.java(), grant.calls());
+        }
+        if (method.getName().equals("editPods")) {
+            return new Call.Argument(
+                    (Consumer<PodTemplateSpec>) pod -> pod.getSpec().setSchedulerName("other"),
+                    "pod -> pod.getSpec().setSchedulerName(\"other\")");
         }
         if (type == UnaryOperator.class) {
             return change(

@@ -28,7 +28,10 @@ class CronScheduleTest {
             """;
 
     private static ApplicationStack stack(String schedule) {
-        return StatefulStack.cronJob("report", schedule).namespace("shop").image("report:1.0.0");
+        return StatefulStack.cronJob("report", schedule)
+                .deadline(600)
+                .namespace("shop")
+                .image("report:1.0.0");
     }
 
     private static String manifest(String schedule) {

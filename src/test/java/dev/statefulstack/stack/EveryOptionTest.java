@@ -16,6 +16,7 @@ import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Prometheus;
@@ -44,12 +45,14 @@ class EveryOptionTest {
     private static final Map<String, String> UNDONE_BY = Map.ofEntries(
             Map.entry("envFrom.*", "withoutEnv"),
             Map.entry("requireZoneSpread", "preferZoneSpread"),
+            Map.entry("requireNodeSpread", "preferNodeSpread"),
+            Map.entry("nodeSelector.+", "withoutNodeSelector"),
             Map.entry("clientTls|internalTls|alsoWithoutTls", "withoutTls"),
             Map.entry(".*[rR]estoredFrom", "withoutRestore"),
             Map.entry("definitionsBackup", "withoutBackup"),
-            Map.entry("controllerSize", "withoutDedicatedControllers"),
+            Map.entry("controller(Size|Nodes|StorageClass)", "withoutDedicatedControllers"),
             Map.entry("externalPort", "withoutExternal"),
-            Map.entry("master(Memory|Cpu|Storage)", "withoutDedicatedMasters"),
+            Map.entry("master(Memory|Cpu|Storage|Nodes)", "withoutDedicatedMasters"),
             Map.entry("rack|laterRack", "withoutRacks"),
             Map.entry("beforeStartWith", "withoutBeforeStart"),
             Map.entry("jobWith", "withoutJob"),
@@ -59,7 +62,7 @@ class EveryOptionTest {
     private static final String NOT_UNDONE = String.join(
             "|",
             // The stack always has a value, which another call replaces.
-            "namespace|clusterDomain|kubernetesVersion|replicas|firstOrdinal|image|storage|cpu|memory|preferZoneSpread",
+            "namespace|clusterDomain|kubernetesVersion|replicas|firstOrdinal|image|storage|cpu|memory|prefer.*Spread",
             "clusterId|clusterIdFrom|clusterName|(client|internal|controller)Port|dataCenter/1|numTokens|repairInterval",
             "replicationPassword|cookie|history|user|grace|minReady|drain|login/1",
             // The state or the origin of one installation, which a shared stack does not have.
@@ -71,7 +74,7 @@ class EveryOptionTest {
 
     /** They set one value; the words of a command mean nothing by themselves. */
     private static final String SINGLE_VALUE = "image|takesOver|.*[bB]ackup|.*[rR]estoredFrom|certificateFrom|leaderIn"
-            + "|startup|readiness|liveness|command|beforeStop";
+            + "|startup|readiness|liveness|command|beforeStop|(controller|master)Nodes";
 
     /** An option, and a valid stack that has it. */
     private record Case(StackBase<?> stack, Method option) {
@@ -177,7 +180,13 @@ class EveryOptionTest {
                         && hasItems(option)
                         && !option.getName().matches(SINGLE_VALUE))
                 .extracting(option -> option.getDeclaringClass().getSimpleName() + "." + option.getName())
-                .isSubsetOf("Environment.monitoring", "Environment.with", "DataCenter.racks");
+                .isSubsetOf(
+                        "Environment.monitoring",
+                        "Environment.with",
+                        "Environment.editPods",
+                        "Environment.nodeSelectorIn",
+                        "NodePool.nodeSelectorIn",
+                        "DataCenter.racks");
     }
 
     @ParameterizedTest
@@ -265,6 +274,7 @@ class EveryOptionTest {
                     case "Peers" -> Peers.all("{host}");
                     case "Probe" -> Probe.exec(word);
                     case "Grant" -> Grant.read(word);
+                    case "NodePool" -> NodePool.any().nodeSelectorExists(word);
                     case "Issuer" -> Issuer.named(word);
                     case "AnyStack", "ServerBase" -> StatefulStack.etcd(word).namespace(word);
                     case "ClientView" -> StatefulStack.etcd(word).clientView();

@@ -14,7 +14,7 @@ public final class BackupJobs {
     /** Returns the purpose of a CronJob, a Job or its pod, as in {@link BackupPaths}; empty if it has nothing to do with backups. */
     public static String purpose(Workload workload) {
         List<MapNode> containers = workload.containers();
-        return containers.size() == 1 && runsScript(containers.get(0)) ? Nodes.text(containers.get(0), "name") : "";
+        return !containers.isEmpty() && runsScript(containers.get(0)) ? Nodes.text(containers.get(0), "name") : "";
     }
 
     /** Returns the CronJobs with this purpose. */

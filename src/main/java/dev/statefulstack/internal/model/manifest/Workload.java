@@ -73,6 +73,11 @@ public record Workload(Document document, MapNode template) {
         return document.kind().equals("Deployment");
     }
 
+    /** Whether it is a Job or a CronJob. */
+    public boolean isJob() {
+        return document.kind().equals("Job") || document.kind().equals("CronJob");
+    }
+
     /** Whether the API server generates the selector, or there is none. */
     public boolean isWithoutSelector() {
         return switch (document.kind()) {

@@ -46,8 +46,8 @@ public final class Images {
         }
     }
 
-    /** Returns null if an edit removed part of the path; a later check reports that. */
-    static @Nullable PodTemplateSpec template(HasMetadata resource) {
+    /** Returns the pod template; null for other kinds, and if an edit removed part of the path, which a later check reports. */
+    public static @Nullable PodTemplateSpec template(HasMetadata resource) {
         if (resource instanceof StatefulSet set) {
             return set.getSpec() == null ? null : set.getSpec().getTemplate();
         }

@@ -22,9 +22,6 @@ final class Jobs {
     /** The back-off doubles up to five minutes, so these retries last over an hour: longer than members take to start. */
     private static final int RETRIES = 20;
 
-    /** A run that hangs would block all later ones. */
-    private static final long BACKUP_SECONDS = 23 * 3600;
-
     private static final int FAILED_TEST_SECONDS = 3 * 24 * 3600;
 
     /** The limit applies to failed runs too, which somebody should still find in the morning. */
@@ -46,6 +43,9 @@ final class Jobs {
         JobSpec spec = new JobSpec();
         spec.setBackoffLimit(RETRIES);
         spec.setTemplate(template);
+        if (task.deadline() != null) {
+            spec.setActiveDeadlineSeconds(task.deadline().longValue());
+        }
         ObjectMeta metadata = factory.metadata(Task.name(plan.labels().stack(), task.purpose()), PodRole.ALL);
         // Argo CD waits for a Job before the next wave, and the Job waits for the servers.
         // A failed CronJob would stop the sync before the servers, and so their repair.
@@ -73,7 +73,6 @@ final class Jobs {
         cron.setTimeZone("Etc/UTC");
         cron.setFailedJobsHistoryLimit(1);
         job.getTemplate().getSpec().setRestartPolicy("Never");
-        job.setActiveDeadlineSeconds(BACKUP_SECONDS);
         job.setBackoffLimit(hasVolume ? 0 : 2);
         if (hasVolume) {
             // A finished pod keeps its PVC.

@@ -5,18 +5,14 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Safeguards;
 import dev.statefulstack.plan.Sidecar;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Task;
-import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.Capabilities;
 import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -36,7 +32,6 @@ import io.fabric8.kubernetes.api.model.SeccompProfile;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SleepAction;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,23 +41,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the pods of groups and tasks. They meet the {@code restricted} Pod Security Standard. */
 final class Pods {
-    private static final String ZONE = "topology.kubernetes.io/zone";
 
     /** Where an init container mounts the volume that it fills. */
     private static final String SEED = "/copy";
 
-    private final ResourceFactory factory;
+    private final PodPlacement placement;
     private final Plan plan;
 
     Pods(ResourceFactory factory, Plan plan) {
-        this.factory = factory;
+        this.placement = new PodPlacement(factory, plan);
         this.plan = plan;
     }
 
     PodSpec spec(Group group) {
-        PodSpec pod = spec(group.container(), group.storage(), group.zone());
+        PodSpec pod = spec(group.container(), group.storage());
         pod.setTerminationGracePeriodSeconds((long) group.lifecycle().stop().grace());
-        pod.setTopologySpreadConstraints(spread(group));
+        placement.placeMember(pod, group);
         // The permissions are for the members, and not for a pooler in front of them.
         pod.setAutomountServiceAccountToken(group.kind() == Group.Kind.STATEFUL
                 && !plan.placement().rbac().grants().isEmpty());
@@ -86,7 +80,8 @@ final class Pods {
         ObjectMeta metadata = new ObjectMeta();
         metadata.setLabels(new LinkedHashMap<>(plan.labels().all(task)));
         metadata.setAnnotations(new LinkedHashMap<>(plan.labels().taskAnnotations()));
-        PodSpec pod = spec(task.container(), task.storage(), null);
+        PodSpec pod = spec(task.container(), task.storage());
+        placement.placeTask(pod);
         task.storage().claims().forEach(claim -> pod.getVolumes().add(Volumes.ephemeral(claim)));
         pod.setInitContainers(copies(task.container(), task.storage()));
         pod.setContainers(new ArrayList<>(List.of(container(task.container(), task.storage()))));
@@ -104,14 +99,17 @@ final class Pods {
         return template;
     }
 
-    private PodSpec spec(Container container, Storage storage, @Nullable String zone) {
+    private PodSpec spec(Container container, Storage storage) {
         PodSpec pod = new PodSpec();
         pod.setAutomountServiceAccountToken(false);
         // Service links inject variables such as KAFKA_PORT=tcp://..., which images mistake for configuration.
         pod.setEnableServiceLinks(false);
         pod.setSecurityContext(
                 security(container.security().user(), plan.target().assignsUserIds()));
-        place(pod, zone);
+        pod.setServiceAccountName(plan.placement().serviceAccount());
+        for (String secret : plan.placement().pullSecrets()) {
+            pod.getImagePullSecrets().add(new LocalObjectReference(secret));
+        }
         pod.setVolumes(Volumes.of(storage));
         return pod;
     }
@@ -135,73 +133,6 @@ final class Pods {
         return security;
     }
 
-    private void place(PodSpec pod, @Nullable String zone) {
-        Placement placement = plan.placement();
-        if (placement.serviceAccount() != null) {
-            pod.setServiceAccountName(placement.serviceAccount());
-        }
-        if (placement.priorityClass() != null) {
-            pod.setPriorityClassName(placement.priorityClass());
-        }
-        Map<String, String> nodes = new LinkedHashMap<>(placement.nodeSelector());
-        if (zone != null) {
-            nodes.put(ZONE, zone);
-        }
-        pod.setNodeSelector(nodes);
-        List<LocalObjectReference> secrets = new ArrayList<>();
-        for (String secret : placement.pullSecrets()) {
-            secrets.add(new LocalObjectReference(secret));
-        }
-        pod.setImagePullSecrets(secrets);
-        List<io.fabric8.kubernetes.api.model.Toleration> tolerations = new ArrayList<>();
-        for (Toleration toleration : placement.tolerations()) {
-            tolerations.add(toleration(toleration));
-        }
-        pod.setTolerations(tolerations);
-    }
-
-    private static io.fabric8.kubernetes.api.model.Toleration toleration(Toleration wanted) {
-        io.fabric8.kubernetes.api.model.Toleration toleration = new io.fabric8.kubernetes.api.model.Toleration();
-        toleration.setKey(wanted.key());
-        toleration.setOperator(wanted.value() == null ? "Exists" : "Equal");
-        toleration.setValue(wanted.value());
-        toleration.setEffect(wanted.effect().toString());
-        return toleration;
-    }
-
-    /** Spreads members across nodes if possible, and across zones as configured. */
-    private List<TopologySpreadConstraint> spread(Group group) {
-        List<TopologySpreadConstraint> constraints = new ArrayList<>();
-        PodRole role = spreadRole(group);
-        if (plan.members(role) > 1) {
-            boolean required = plan.placement().zones() == Placement.ZoneSpread.REQUIRED;
-            if (group.zone() == null) {
-                constraints.add(spread(role, ZONE, required));
-            }
-            constraints.add(spread(role, "kubernetes.io/hostname", false));
-        }
-        return constraints;
-    }
-
-    /** Returns the members that should not fail together: those that share a PodDisruptionBudget, which can span groups. */
-    private PodRole spreadRole(Group group) {
-        for (Safeguards guard : plan.parts().safeguards()) {
-            if (guard.role().covers(group.identity().role())) {
-                return guard.role();
-            }
-        }
-        return group.identity().role();
-    }
-
-    private TopologySpreadConstraint spread(PodRole role, String topology, boolean required) {
-        TopologySpreadConstraint constraint = new TopologySpreadConstraint();
-        constraint.setTopologyKey(topology);
-        constraint.setMaxSkew(1);
-        constraint.setWhenUnsatisfiable(required ? "DoNotSchedule" : "ScheduleAnyway");
-        constraint.setLabelSelector(factory.selector(role));
-        return constraint;
-    }
-
     private io.fabric8.kubernetes.api.model.Container container(Group group) {
         io.fabric8.kubernetes.api.model.Container container = container(group.container(), group.storage());
         container.setPorts(ports(group.ports()));
@@ -223,7 +154,7 @@ final class Pods {
         return probe;
     }
 
-    private static io.fabric8.kubernetes.api.model.Container container(Container wanted, Storage storage) {
+    private io.fabric8.kubernetes.api.model.Container container(Container wanted, Storage storage) {
         io.fabric8.kubernetes.api.model.Container container = container(wanted.name(), wanted.image());
         container.setCommand(new ArrayList<>(wanted.command().program()));
         container.setArgs(new ArrayList<>(wanted.command().arguments()));
@@ -245,7 +176,7 @@ final class Pods {
     }
 
     /** Returns the init containers that fill volumes from images and Secrets. */
-    private static List<io.fabric8.kubernetes.api.model.Container> copies(Container main, Storage storage) {
+    private List<io.fabric8.kubernetes.api.model.Container> copies(Container main, Storage storage) {
         List<io.fabric8.kubernetes.api.model.Container> copies = new ArrayList<>();
         for (Storage.Scratch scratch : storage.scratch()) {
             if (scratch.seeded()) {
@@ -266,7 +197,7 @@ final class Pods {
         return copies;
     }
 
-    private static io.fabric8.kubernetes.api.model.Container copy(Container main, Storage.Scratch scratch) {
+    private io.fabric8.kubernetes.api.model.Container copy(Container main, Storage.Scratch scratch) {
         // Not -a: root owns the volume's top directory, so other users cannot set its mode and times.
         io.fabric8.kubernetes.api.model.Container copy =
                 copy(main, scratch.name(), main.image(), "cp", "-Rf", scratch.mountPath() + "/.");
@@ -283,7 +214,7 @@ final class Pods {
     }
 
     /** The container's user owns the copies. On a rerun, install replaces them even though they are read-only. */
-    private static io.fabric8.kubernetes.api.model.Container copy(Container main, List<Storage.Files> secrets) {
+    private io.fabric8.kubernetes.api.model.Container copy(Container main, List<Storage.Files> secrets) {
         List<String> command = new ArrayList<>(List.of("install", "-m", "0400"));
         for (Storage.Files secret : secrets) {
             command.add(Storage.SECRETS + "/" + Storage.Files.flat(secret.mountPath()));
@@ -295,7 +226,7 @@ final class Pods {
     }
 
     /** Runs after the copies, because it writes next to them. It does not get the server's environment variables. */
-    private static io.fabric8.kubernetes.api.model.Container keystore(
+    private io.fabric8.kubernetes.api.model.Container keystore(
             Container member, Storage storage, Storage.Keystore keystore) {
         Container.Step step = new Container.Step("make-keystore", null, keystore.command());
         io.fabric8.kubernetes.api.model.Container made =
@@ -305,7 +236,7 @@ final class Pods {
     }
 
     /** Callers pass -f to cp, because a rerun finds the previous files, which may be read-only. */
-    private static io.fabric8.kubernetes.api.model.Container copy(
+    private io.fabric8.kubernetes.api.model.Container copy(
             Container main, String volume, String image, String... command) {
         io.fabric8.kubernetes.api.model.Container copy = container("copy-" + volume, image);
         List<String> words = new ArrayList<>(List.of(command));
@@ -381,7 +312,7 @@ final class Pods {
             case NAME -> "metadata.name";
             case ORDINAL -> "metadata.labels['apps.kubernetes.io/pod-index']";
             case ADDRESS -> "status.podIP";
-            case ZONE -> "metadata.labels['" + ZONE + "']";
+            case ZONE -> "metadata.labels['" + PodPlacement.ZONE + "']";
         };
     }
 
@@ -397,17 +328,18 @@ final class Pods {
         return bytes;
     }
 
-    private static ResourceRequirements resources(Resources wanted, long scratch) {
+    private ResourceRequirements resources(Resources wanted, long scratch) {
         Map<String, Quantity> requests = new LinkedHashMap<>();
         requests.put("cpu", new Quantity(wanted.cpu()));
-        requests.put("memory", new Quantity(wanted.memory()));
+        requests.put("memory", new Quantity(wanted.memoryRequest()));
         if (scratch > 0) {
             boolean whole = scratch % (1 << 20) == 0;
             requests.put("ephemeral-storage", new Quantity(whole ? (scratch >> 20) + "Mi" : Long.toString(scratch)));
         }
         Map<String, Quantity> limits = new LinkedHashMap<>();
-        if (wanted.cpuLimit() != null) {
-            limits.put("cpu", new Quantity(wanted.cpuLimit()));
+        String cpuLimit = wanted.cpuLimitOr(plan.placement().defaultCpuLimit());
+        if (cpuLimit != null) {
+            limits.put("cpu", new Quantity(cpuLimit));
         }
         limits.put("memory", new Quantity(wanted.memory()));
         ResourceRequirements resources = new ResourceRequirements();

@@ -1,0 +1,62 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.JvmSizes;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Quantities;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Memory that a member fills in normal operation, and so should request.
+ *
+ * @param what its name in a finding
+ * @param bytes not positive if it is unknown
+ */
+@Internal
+public record MemoryUse(String what, long bytes) {
+    public static MemoryUse ofHeap(long bytes) {
+        return new MemoryUse("the heap", bytes);
+    }
+
+    /** Returns the members' memory limit in bytes. */
+    public static long limit(Settings settings) {
+        return Objects.requireNonNull(Quantities.parseBytes(settings.resources().memory()));
+    }
+
+    /** Returns the largest {@code -Xmx} in the user's environment variables. */
+    static MemoryUse ofJavaOptions(Settings settings) {
+        long heap = 0;
+        for (Setting<Env> variable : settings.envSettings()) {
+            if (variable.get().source() instanceof Env.Text value) {
+                heap = Math.max(heap, JvmSizes.maxHeap(value.text()));
+            }
+        }
+        return ofHeap(heap);
+    }
+
+    /**
+     * Returns a copy with the size that the user has configured, such as {@code 4GB}.
+     *
+     * @param size null to keep this one
+     * @param plainUnit the bytes that a number without a unit counts
+     * @param decimalUnits matches the lower-case units that are powers of 1000 for this server
+     */
+    public MemoryUse orConfigured(@Nullable String size, long plainUnit, String decimalUnits) {
+        if (size == null) {
+            return this;
+        }
+        Matcher parts = Pattern.compile("(\\d+(?:\\.\\d+)?) *(([kmgt]?)i?b?)")
+                .matcher(size.strip().toLowerCase(Locale.ROOT));
+        if (!parts.matches()) {
+            return new MemoryUse(what, 0);
+        }
+        double unit = parts.group(2).isEmpty()
+                ? (double) plainUnit
+                : Math.pow(parts.group(2).matches(decimalUnits) ? 1000 : 1024, " kmgt".indexOf(parts.group(3)));
+        return new MemoryUse(what, (long) (Double.parseDouble(parts.group(1)) * unit));
+    }
+}
