@@ -71,6 +71,7 @@ public final class Checklist {
         // Omit the stack name if it only repeats the requirement's name.
         if (!requirement.stacks().isEmpty()
                 && requirement.kind() != Kind.NAMESPACE
+                && requirement.kind() != Kind.QUOTA
                 && !requirement.stacks().equals(Collections.singleton(requirement.name()))) {
             text.append(", for ").append(names(requirement.stacks()));
         }
@@ -103,7 +104,12 @@ public final class Checklist {
             case NETWORK_POLICIES -> "a network plugin that enforces NetworkPolicies, such as Calico or Cilium";
             case CUSTOM_RESOURCE -> operator(value) + ", which installs the " + name + " CRD";
             case NODE_SETTING -> name + " of at least " + value + " on each node";
-            case NODE_LABEL -> "nodes with the label " + name + (value.isEmpty() ? "" : "=" + value);
+            case NODE_LABEL -> "nodes with the label " + selector(name, value);
+            case NODES -> "at least " + value + " nodes, one for each member";
+            case QUOTA ->
+                "if the namespace " + requirement.namespace()
+                        + " has a ResourceQuota: this room, which includes Jobs and restore tests" + INDENTED + value;
+            case EGRESS -> "if the namespace " + requirement.namespace() + " restricts egress: access to " + name;
             case STORAGE_CLASS -> name.isEmpty() ? "a default StorageClass" : "the StorageClass " + name;
             case PERSISTENT_VOLUMES -> "a PersistentVolume of " + value + " without a StorageClass for each pod";
             case PRIORITY_CLASS -> "the PriorityClass " + name;
@@ -114,6 +120,10 @@ public final class Checklist {
             case CONFIG_MAP -> "the ConfigMap " + name;
             case SECRET -> "the Secret " + name;
         };
+    }
+
+    private static String selector(String key, String values) {
+        return key + (values.isEmpty() ? "" : values.contains(",") ? " in (" + values + ")" : "=" + values);
     }
 
     private static String operator(String apiVersion) {
@@ -142,7 +152,12 @@ public final class Checklist {
             case CUSTOM_RESOURCE -> "kubectl api-resources --api-group=" + group(value);
             // The setting is node-wide, so any pod on the node can read it.
             case NODE_SETTING -> "kubectl debug node/<node> -it --image=busybox -- sysctl " + name;
-            case NODE_LABEL -> "kubectl get nodes -l " + name + (value.isEmpty() ? "" : "=" + value);
+            case NODE_LABEL ->
+                "kubectl get nodes -l "
+                        + (value.contains(",") ? "'" + selector(name, value) + "'" : selector(name, value));
+            case NODES -> "kubectl get nodes";
+            case QUOTA -> inNamespace + " describe resourcequotas";
+            case EGRESS -> inNamespace + " describe networkpolicies";
             case STORAGE_CLASS -> ("kubectl get storageclass " + name).strip();
             case PERSISTENT_VOLUMES -> "kubectl get persistentvolumes";
             case PRIORITY_CLASS -> "kubectl get priorityclass " + name;

@@ -39,8 +39,10 @@ public record Requirement(
         CUSTOM_RESOURCE,
         /** A kernel setting (sysctl) on the Kubernetes nodes. The value is its minimum. */
         NODE_SETTING,
-        /** A label on Kubernetes nodes. The value is the label's value, or empty for any. */
+        /** A label on Kubernetes nodes. The value lists the accepted values with commas, or is empty for any. */
         NODE_LABEL,
+        /** Kubernetes nodes for members that must not share one. The value is their minimum number. */
+        NODES,
         /** A StorageClass. An empty name means the default StorageClass. */
         STORAGE_CLASS,
         /** Statically provisioned PersistentVolumes without a StorageClass. The value is their size. */
@@ -51,6 +53,10 @@ public record Requirement(
         CLUSTER_ISSUER,
         /** A Namespace. */
         NAMESPACE,
+        /** Room in the namespace's ResourceQuota, if it has one. The value has the form {@code limits.memory=8Gi,pods=4}. */
+        QUOTA,
+        /** A destination that the namespace's egress policies, if it has any, must allow. The name describes it. */
+        EGRESS,
         /** A cert-manager Issuer. */
         ISSUER,
         /** A ServiceAccount. */

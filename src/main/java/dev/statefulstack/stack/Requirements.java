@@ -66,6 +66,7 @@ final class Requirements {
             requirements.pods(workload);
         }
         requirements.cluster(documents, stacks);
+        PodRequirements.of(new Inventory(documents, null)).forEach(requirements::add);
         List<Requirement> all = new ArrayList<>();
         requirements.found.values().forEach(joined -> all.add(joined.all()));
         all.sort(Comparator.comparing(Requirement::kind)

@@ -50,6 +50,6 @@ record Drifts(Scenario scenario) {
         scenario.type(fix + " 2>&1 | tee -a drift.log");
         scenario.update("the drift is fixed", yaml);
         assertThat(scenario.type("statefulstack status -n production --timeout=180s"))
-                .doesNotContain("error: ", "warning: ");
+                .doesNotContainPattern("error: |warning: (?!the node )");
     }
 }

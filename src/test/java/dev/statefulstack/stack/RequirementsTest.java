@@ -47,10 +47,16 @@ class RequirementsTest {
     void aPlainStackNeedsLittle() {
         assertThat(KAFKA.requirements())
                 .extracting(Requirement::kind)
-                .containsExactly(Kind.KUBERNETES, Kind.NETWORK_POLICIES, Kind.STORAGE_CLASS, Kind.NAMESPACE);
+                .containsExactly(
+                        Kind.KUBERNETES,
+                        Kind.NETWORK_POLICIES,
+                        Kind.STORAGE_CLASS,
+                        Kind.NAMESPACE,
+                        Kind.QUOTA,
+                        Kind.EGRESS);
         assertThat(KAFKA.namespace("default").bare().requirements())
                 .extracting(Requirement::kind)
-                .containsExactly(Kind.KUBERNETES, Kind.STORAGE_CLASS);
+                .containsExactly(Kind.KUBERNETES, Kind.STORAGE_CLASS, Kind.QUOTA, Kind.EGRESS);
     }
 
     /** One is a variable of a Job, the other a file of a folder that all keys are mounted to. */
@@ -269,6 +275,13 @@ class RequirementsTest {
                 [ ] the namespace dev
                     kubectl create namespace dev
 
+                [ ] if the namespace dev has a ResourceQuota: this room, which includes Jobs and restore tests
+                    requests.cpu=2.1,requests.memory=8704Mi,limits.memory=8704Mi,requests.ephemeral-storage=1408Mi,requests.storage=30Gi,persistentvolumeclaims=3,pods=5
+                    kubectl -n dev describe resourcequotas
+
+                [ ] if the namespace dev restricts egress: access to DNS and its own pods, for kafka
+                    kubectl -n dev describe networkpolicies
+
                 [ ] the Secret kafka-users, for kafka
                     orders: the password of the user orders, in ASCII
                     kubectl -n dev create secret generic kafka-users --from-literal=orders=<value>
@@ -277,6 +290,13 @@ class RequirementsTest {
 
                 [ ] the namespace staging
                     kubectl create namespace staging
+
+                [ ] if the namespace staging has a ResourceQuota: this room, which includes Jobs and restore tests
+                    requests.cpu=2.1,requests.memory=8704Mi,limits.memory=8704Mi,requests.ephemeral-storage=1408Mi,requests.storage=30Gi,persistentvolumeclaims=3,pods=5
+                    kubectl -n staging describe resourcequotas
+
+                [ ] if the namespace staging restricts egress: access to DNS and its own pods, for kafka
+                    kubectl -n staging describe networkpolicies
 
                 [ ] the Secret kafka-users, for kafka
                     orders: the password of the user orders, in ASCII
@@ -289,6 +309,13 @@ class RequirementsTest {
 
                 [ ] the namespace production
                     kubectl create namespace production
+
+                [ ] if the namespace production has a ResourceQuota: this room, which includes Jobs and restore tests
+                    requests.cpu=2.1,requests.memory=8704Mi,limits.memory=8704Mi,requests.ephemeral-storage=1408Mi,requests.storage=3072Gi,persistentvolumeclaims=3,pods=5
+                    kubectl -n production describe resourcequotas
+
+                [ ] if the namespace production restricts egress: access to DNS and its own pods, for kafka
+                    kubectl -n production describe networkpolicies
 
                 [ ] the Secret kafka-users, for kafka
                     orders: the password of the user orders, in ASCII

@@ -20,7 +20,7 @@ final class PolicyCheck implements ManifestCheck {
             "a pod that a NetworkPolicy selects accepts only explicitly allowed traffic, so the members cannot form a cluster",
             "Kubernetes documentation: network policies; hashicorp/vault-helm issue 481");
 
-    private static final Rule NO_DNS = Rule.warning(
+    static final Rule NO_DNS = Rule.warning(
             "policy-blocks-dns",
             "members connect to each other by DNS name, and a pod that an egress policy selects sends only explicitly allowed"
                     + " traffic",
@@ -35,7 +35,7 @@ final class PolicyCheck implements ManifestCheck {
 
     @Override
     public void check(Inventory all) {
-        Map<Document, List<Document>> policies = Policies.bySet(all);
+        Map<Document, List<Document>> policies = Policies.selecting(all.workloads(), all);
         for (Workload set : all.sets()) {
             List<MemberAddress> members = all.addresses().between(set);
             if (set.replicas() > 1 && !members.isEmpty()) {

@@ -27,7 +27,7 @@ final class ScrapedPorts {
 
     ScrapedPorts(Inventory all) {
         this.all = all;
-        policies = Policies.bySet(all);
+        policies = Policies.selecting(all.sets(), all);
         hasOtherPolicies = all.customResources().stream()
                 .anyMatch(document -> document.kind().endsWith("NetworkPolicy"));
     }

@@ -28,6 +28,12 @@ public record BackupSettingsFile(String text) {
                 : "";
     }
 
+    /** The settings of the store that the stack backs up to; empty for none. */
+    String store() {
+        Matcher store = STORE.matcher(text);
+        return store.find() ? store.group(1) : "";
+    }
+
     /** 0 if the stack takes no backups. */
     public int keep() {
         String keep = value(text, "keep");
@@ -51,7 +57,7 @@ public record BackupSettingsFile(String text) {
         return parts.subList(parts.size() - 2, parts.size());
     }
 
-    private static String value(String lines, String name) {
+    static String value(String lines, String name) {
         Matcher line = Pattern.compile("(?m)^ *" + name + "='(.*)'$").matcher(lines);
         return line.find() ? line.group(1) : "";
     }

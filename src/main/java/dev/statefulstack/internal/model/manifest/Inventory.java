@@ -37,6 +37,7 @@ public final class Inventory {
     private @Nullable Map<String, ServiceDocument> servicesByFile;
     private @Nullable PodIndex pods;
     private @Nullable MemberAddresses addresses;
+    private @Nullable Map<String, List<Document>> byNamespace;
 
     /**
      * The documents of a run.
@@ -102,6 +103,17 @@ public final class Inventory {
     /** Returns the resources of built-in kinds. */
     public List<Document> documents() {
         return documents;
+    }
+
+    /** Returns the {@link #documents} of one namespace. */
+    public List<Document> documentsIn(String namespace) {
+        if (byNamespace == null) {
+            byNamespace = new HashMap<>();
+            for (Document document : documents) {
+                Groups.add(byNamespace, document.namespace(), document);
+            }
+        }
+        return byNamespace.getOrDefault(namespace, List.of());
     }
 
     /** The resources of all other APIs, except {@link #forPrometheus}. */

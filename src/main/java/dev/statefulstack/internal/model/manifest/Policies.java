@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates NetworkPolicies for a workload's pods. A rule that cannot be evaluated with certainty counts as allowing. */
@@ -25,11 +27,11 @@ public final class Policies {
         this.direction = direction;
     }
 
-    /** Returns the NetworkPolicies that select the pods of each StatefulSet, by its document. */
-    public static Map<Document, List<Document>> bySet(Inventory all) {
+    /** Returns the NetworkPolicies that select the pods of each of these workloads, by its document. */
+    public static Map<Document, List<Document>> selecting(List<Workload> workloads, Inventory all) {
         Map<String, List<Workload>> byNamespace = new HashMap<>();
-        all.sets().forEach(set -> Groups.add(byNamespace, set.namespace(), set));
-        PodIndex index = new PodIndex(all.sets());
+        workloads.forEach(set -> Groups.add(byNamespace, set.namespace(), set));
+        PodIndex index = new PodIndex(workloads);
         Map<Document, List<Document>> bySet = new HashMap<>();
         for (Document policy : all.documents()) {
             if (!policy.kind().equals("NetworkPolicy")) {
@@ -123,6 +125,59 @@ public final class Policies {
         return allows(DNS, false);
     }
 
+    /** Returns a policy that certainly selects the pods, and so denies what no rule allows. */
+    public Optional<Document> restricting() {
+        return policies.stream()
+                .filter(policy -> LabelSelectors.selectsAny(
+                        Nodes.find(policy.root(), "spec", "podSelector"), List.of(workload.podLabels())))
+                .findFirst();
+    }
+
+    /** Whether an egress rule may allow the destination. */
+    public boolean mayReach(Egress destination) {
+        return policies.isEmpty()
+                || policies.stream()
+                        .flatMap(policy -> Nodes.maps(policy.root(), "spec", direction).stream())
+                        .anyMatch(rule -> {
+                            List<MapNode> peers = Nodes.maps(rule, "to");
+                            return mayOpen(rule, destination)
+                                    && (peers.isEmpty() || peers.stream().anyMatch(peer -> mayBe(peer, destination)));
+                        });
+    }
+
+    /** A policy sees the port behind a Service, which can be any. */
+    private boolean mayOpen(MapNode rule, Egress destination) {
+        if (destination.kind() == Egress.Kind.DNS || destination.kind() == Egress.Kind.EXTERNAL) {
+            return opens(rule, destination.port());
+        }
+        List<MapNode> ports = Nodes.maps(rule, "ports");
+        return ports.isEmpty()
+                || ports.stream()
+                        .anyMatch(each -> each.get("endPort") != null
+                                || !(Nodes.text(each, "port").equals(DNS) || isDns(Nodes.text(each, "port"), DNS)));
+    }
+
+    private boolean mayBe(MapNode peer, Egress destination) {
+        Node namespaces = peer.get("namespaceSelector");
+        return peer.get("ipBlock") != null
+                || switch (destination.kind()) {
+                    case DNS -> namespaces != null;
+                    case EXTERNAL -> false;
+                    // It is on the host network, which only some network plugins match by labels.
+                    case API_SERVER -> Nodes.contains(peer, "apiserver");
+                    case SERVICE ->
+                        (namespaces == null
+                                        ? destination.namespace().equals(workload.namespace())
+                                        : LabelSelectors.maySelect(namespaces, destination.namespace()))
+                                && (destination.pods().isEmpty()
+                                        || destination.pods().stream()
+                                                .anyMatch(labels -> labels.entrySet()
+                                                        .containsAll(Labels.withoutState(Nodes.strings(
+                                                                        peer, "podSelector", "matchLabels"))
+                                                                .entrySet())));
+                };
+    }
+
     private boolean allows(String port, boolean amongMembers) {
         for (Document policy : policies) {
             for (MapNode rule : Nodes.maps(policy.root(), "spec", direction)) {
@@ -185,6 +240,8 @@ public final class Policies {
                 || block.startsWith("192.168.")
                 || block.startsWith("100.")
                 || block.startsWith("172.")
+                // NodeLocal DNSCache has a link-local address.
+                || block.startsWith("169.254.")
                 || block.startsWith("fd");
     }
 

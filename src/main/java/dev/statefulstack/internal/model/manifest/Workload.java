@@ -154,6 +154,24 @@ public record Workload(Document document, MapNode template) {
         return all;
     }
 
+    /** Returns {@link #allContainers} and the backup agent. */
+    public List<MapNode> allContainersWithAgent() {
+        List<MapNode> all = new ArrayList<>(initContainers());
+        all.addAll(Nodes.maps(template, "spec", "containers"));
+        return all;
+    }
+
+    /** Returns the templates of the PVCs that are created and deleted with each pod. */
+    public List<MapNode> ephemeralClaims() {
+        List<MapNode> claims = new ArrayList<>();
+        for (MapNode volume : volumes()) {
+            if (Nodes.find(volume, "ephemeral", "volumeClaimTemplate") instanceof MapNode claim) {
+                claims.add(claim);
+            }
+        }
+        return claims;
+    }
+
     public List<MapNode> volumes() {
         return Nodes.maps(template, "spec", "volumes");
     }

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.QuotaUsage;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;

@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.QuotaUsage;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.tree.MapNode;
@@ -24,9 +25,6 @@ import java.util.function.Predicate;
  * restart can fail: a quota that was lowered does not admit the deleted pod again. Quotas with scopes are not checked.
  */
 final class QuotaCheck {
-    /** A quota on one of these rejects every container that does not set it. */
-    private static final List<String> MANDATORY =
-            List.of("requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
     private record Limit(String quota, String key, BigDecimal hard, BigDecimal used) {}
 
@@ -48,9 +46,7 @@ final class QuotaCheck {
 
     void run(List<NewVolume> volumes) {
         for (Document quota : list("resourcequotas")) {
-            boolean isScoped = !Nodes.items(quota.root(), "spec", "scopes").isEmpty()
-                    || Nodes.find(quota.root(), "spec", "scopeSelector") != null;
-            if (!isScoped) {
+            if (!QuotaUsage.isScoped(quota)) {
                 limit(quota, quota);
             }
         }
@@ -186,30 +182,21 @@ final class QuotaCheck {
     }
 
     private List<MapNode> defaults() {
-        return Actions.concat(
-                        list("limitranges"),
-                        preflight.applied().stream()
-                                .filter(each -> each.kind().equals("LimitRange")
-                                        && each.namespace().equals(namespace))
-                                .toList())
-                .stream()
-                .flatMap(range -> Nodes.maps(range.root(), "spec", "limits").stream())
-                .filter(item -> Nodes.text(item, "type").equals("Container"))
-                .toList();
+        return QuotaUsage.defaultsIn(Actions.concat(
+                list("limitranges"),
+                preflight.applied().stream()
+                        .filter(each -> each.namespace().equals(namespace))
+                        .toList()));
     }
 
     private QuotaUsage newPod(Workload workload) {
         for (Limit limit : limits) {
             String key = QuotaUsage.key(limit.key());
-            boolean isUnset = workload.allContainers().stream()
-                    .anyMatch(container -> !QuotaUsage.ofContainer(container, defaults())
-                            .amounts()
-                            .containsKey(key));
-            if (MANDATORY.contains(key) && isUnset && !mayBeDefaulted(key)) {
+            if (!QuotaUsage.lacking(key, workload, defaults()).isEmpty() && !mayBeDefaulted(key)) {
                 preflight.refuse(
                         "the ResourceQuota " + limit.quota() + " rejects new pods of " + workload.document()
                                 + ", because a container has no " + key,
-                        "add a LimitRange with a default for it");
+                        QuotaUsage.fixOfMissing(key, workload));
             }
         }
         return QuotaUsage.ofPod(workload.template(), defaults());

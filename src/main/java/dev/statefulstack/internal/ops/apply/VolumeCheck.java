@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.QuotaUsage;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;

@@ -51,6 +51,11 @@ record StackStatus(
                 Drift.NONE);
     }
 
+    /** Returns risks that do not make the stack unhealthy. */
+    List<String> warnings() {
+        return SharedNodes.warnings(stack);
+    }
+
     boolean isWell() {
         return needsNoDiagnosis() && !drift.hasErrors();
     }

@@ -61,7 +61,9 @@ final class StatusJson {
                 "unknown",
                 each.unseen(),
                 "drift",
-                drift);
+                drift,
+                "warnings",
+                each.warnings());
     }
 
     private static Object member(StackStatus.Member each) {

@@ -40,6 +40,11 @@ final class StatusText {
                 .distinct()
                 .collect(Collectors.joining());
         text.append(drift.isEmpty() ? "" : "\n" + drift);
+        String warnings = stacks.stream()
+                .flatMap(each -> each.warnings().stream()
+                        .map(line -> Printable.line(name.apply(each) + ": warning: " + line) + "\n"))
+                .collect(Collectors.joining());
+        text.append(warnings.isEmpty() ? "" : "\n" + warnings);
         List<StackStatus> unwell =
                 stacks.stream().filter(each -> !each.needsNoDiagnosis()).toList();
         text.append(unwell.isEmpty() ? "" : "\n");

@@ -316,4 +316,19 @@ class StatusTest {
         assertThat(status.text(false, "").contains("db: the Flux Kustomization flux-system/shop is suspended"))
                 .isEqualTo(isSuspended);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"node-1 | 2 of 3 members (db-0, db-1)", "node-[12] | all 3 members (db-0, db-1, db-2)"})
+    void membersOnOneNodeAreAWarning(String moved, String warning) {
+        shop.edit(all -> all.replaceAll("nodeName: " + moved, "nodeName: node-0"));
+        Status status = shop.status(shop.stacks(), NOW);
+
+        assertThat(status.text(false, ""))
+                .contains("db: warning: the node node-0 has " + warning, "3 members (cache-sentinel-0, ")
+                .containsOnlyOnce("kafka: warning");
+        assertThat(status.json("")).contains("\"warnings\"", warning);
+        assertThat(status.isWell()).isTrue();
+    }
 }

@@ -1,0 +1,78 @@
+package dev.statefulstack.internal.model.manifest;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What the manifests of one namespace need from its ResourceQuota. Pods of other kinds, such as DaemonSets, are not counted.
+ *
+ * @param steady the usage while no Job and no rollout runs
+ * @param temporary what each Job, and the rollout of each Deployment, adds while it runs
+ * @param reserve for the Job of a command, which is at most as large as the pod that it is made from, and for the volumes that failed Jobs keep
+ */
+@Internal
+public record QuotaNeeds(QuotaUsage steady, Map<Document, QuotaUsage> temporary, QuotaUsage reserve) {
+    public static QuotaNeeds of(List<Document> documents) {
+        List<MapNode> defaults = QuotaUsage.defaultsIn(documents);
+        QuotaUsage steady = documents.stream().map(QuotaNeeds::ofObject).reduce(QuotaUsage.NONE, QuotaUsage::plus);
+        Map<Document, QuotaUsage> temporary = new LinkedHashMap<>();
+        QuotaUsage largest = QuotaUsage.NONE;
+        QuotaUsage keptVolumes = QuotaUsage.NONE;
+        for (Workload workload : Workload.in(documents)) {
+            QuotaUsage containers = QuotaUsage.ofPod(workload.template(), defaults);
+            QuotaUsage volumes = QuotaUsage.ofClaims(workload.ephemeralClaims());
+            QuotaUsage pod = containers.plus(volumes);
+            if (workload.isJob() || workload.isDeployment()) {
+                temporary.put(workload.document(), pod.times(workload.isJob() ? 1 : surge(workload)));
+            }
+            if (workload.isJob()) {
+                keptVolumes = keptVolumes.plus(volumes);
+            } else if (workload.document().kind().matches("StatefulSet|Deployment|Pod")) {
+                steady = steady.plus(
+                        pod.plus(QuotaUsage.ofClaims(workload.claimTemplates())).times(workload.replicas()));
+            }
+            largest = largest.max(containers);
+        }
+        return new QuotaNeeds(steady, temporary, largest.plus(keptVolumes));
+    }
+
+    private static QuotaUsage ofObject(Document document) {
+        return switch (document.kind()) {
+            case "PersistentVolumeClaim" -> QuotaUsage.ofClaim(document);
+            case "ConfigMap" -> QuotaUsage.one("configmaps");
+            case "Service" ->
+                QuotaUsage.one("services")
+                        .plus(
+                                Nodes.text(document.root(), "spec", "type").equals("LoadBalancer")
+                                        ? QuotaUsage.one("services.loadbalancers")
+                                        : QuotaUsage.NONE);
+            case "StatefulSet", "Deployment", "Job", "CronJob" ->
+                QuotaUsage.one("count/" + document.kind().toLowerCase(Locale.ROOT) + "s." + document.group());
+            default -> QuotaUsage.NONE;
+        };
+    }
+
+    /** Returns the additional pods without which a rollout cannot advance: one, unless it may stop an old pod first. */
+    private static int surge(Workload deployment) {
+        Node strategy = Nodes.find(deployment.document().root(), "spec", "strategy");
+        Amount unavailable = Objects.requireNonNullElse(
+                Amount.of(Nodes.find(strategy, "rollingUpdate", "maxUnavailable")), new Amount(25, true));
+        boolean stopsFirst = Nodes.text(strategy, "type").equals("Recreate")
+                || Nodes.text(strategy, "rollingUpdate", "maxSurge").matches("0%?")
+                || (unavailable.percent()
+                        ? (long) unavailable.value() * deployment.replicas() >= 100
+                        : unavailable.value() > 0);
+        return stopsFirst || deployment.replicas() == 0 ? 0 : 1;
+    }
+
+    /** Returns a quota with which nothing waits, even if everything runs at once. */
+    public QuotaUsage peak() {
+        return temporary.values().stream().reduce(steady.plus(reserve), QuotaUsage::plus);
+    }
+}
