@@ -854,6 +854,17 @@ data:
     LOOKUP = """SELECT rolname::text, rolpassword FROM pg_authid
       WHERE rolname = username AND rolname <> session_user AND rolcanlogin AND NOT rolsuper AND NOT rolreplication
         AND (rolvaliduntil IS NULL OR rolvaliduntil > now())"""
+    # The attributes that a login can declare, each with its column in pg_roles and its default.
+    ATTRIBUTES = {
+        "BYPASSRLS": ("rolbypassrls", False),
+        "CONNECTION LIMIT": ("rolconnlimit", -1),
+        "CREATEDB": ("rolcreatedb", False),
+        "CREATEROLE": ("rolcreaterole", False),
+        "REPLICATION": ("rolreplication", False),
+        "SUPERUSER": ("rolsuper", False),
+    }
+    # This setting of a role lists its declared attributes. Only those are ever revoked, so one that an administrator gave stays.
+    DECLARED = "statefulstack.attributes"
     # After this time the container restarts, and reads its Secrets again.
     PATIENCE_SECONDS = 600
 
@@ -892,6 +903,11 @@ data:
             return False
         iterations, salt = stored.split("$")[1].split(":")
         return stored == scram(password, base64.b64decode(salt), int(iterations))
+
+
+    def are_locale(names: set[str], locale: str) -> bool:
+        """Returns whether all names are spellings of the locale, as en_US.utf8 is of en_US.UTF-8."""
+        return len({each.replace("POSIX", "C").lower().replace("utf-8", "utf8") for each in (*names, locale)}) == 1
 
 
     class Reconciler:
@@ -969,12 +985,77 @@ data:
                 + [f"REVOKE {name(group)} FROM {name(role)}" for group in ours if group not in declared]
             )
 
+        def set_attributes(self, logins: dict[str, Any]) -> None:
+            """PostgreSQL checks some attributes of the user, and others of the owner that it acts as. So both get them."""
+            by_role = {role: login["attributes"] for user, login in logins.items() for role in (user, login["owner"])}
+            for row in self.rows(f"SELECT * FROM pg_roles WHERE shobj_description(oid, 'pg_authid') = {literal(MARK)}"):
+                role, changes = row["rolname"], []
+                declared = by_role.get(role, {})
+                settings = dict(setting.split("=", 1) for setting in row["rolconfig"] or [])
+                former = settings.get(DECLARED, "")
+                for keyword, (column, default) in ATTRIBUTES.items():
+                    value = declared.get(keyword, default)
+                    if row[column] != value and (keyword in declared or keyword in former.split(",")):
+                        changes.append(keyword if value is True else "NO" + keyword if value is False else f"{keyword} {value:d}")
+                if former != ",".join(declared):
+                    changes.append(f"SET {DECLARED} = {literal(','.join(declared))}" if declared else f"RESET {DECLARED}")
+                # The tables in the databases that it creates must outlast a rotation of the user too.
+                if "CREATEDB" in declared and role in logins and "role" not in settings:
+                    changes.append(f"SET role = {name(logins[role]['owner'])}")
+                self.change([f"ALTER ROLE {name(role)} {change}" for change in changes])
+
+        def canonical_locale(self, database: str) -> str:
+            """Returns the server's name for the database's declared locale, or reports that it has none."""
+            locale = self.state["locales"][database]
+            try:
+                return self.psql(
+                    f"""BEGIN;
+                    CREATE COLLATION pg_temp.probe (PROVIDER = {locale["provider"]}, LOCALE = {literal(locale["name"])});
+                    SELECT coalesce(to_json(c)->>'colllocale', to_json(c)->>'colliculocale', collcollate)
+                      FROM pg_collation c WHERE collnamespace = pg_my_temp_schema();
+                    ROLLBACK"""
+                ).strip()
+            except UnavailableError as error:
+                if "locale" not in str(error).partition("ERROR:")[2]:
+                    raise
+                self.report(
+                    "error",
+                    f"the primary has no locale {locale['name']} for the database {database}",
+                    "call .icuLocale with a language tag such as de-DE, or use an image that has the locale",
+                )
+                return ""
+
+        def create_database(self, database: str, owner: str) -> bool:
+            """Returns whether the database exists now."""
+            statement, locale = f"CREATE DATABASE {name(database)} OWNER {name(owner)}", self.state["locales"].get(database)
+            if locale:
+                if not self.canonical_locale(database):
+                    return False
+                option = "icu ICU_LOCALE" if locale["provider"] == "icu" else "libc LOCALE"
+                statement += f" TEMPLATE template0 ENCODING 'UTF8' LOCALE_PROVIDER {option} {literal(locale['name'])}"
+            self.psql(statement)
+            print("created the database", database)
+            self.owners[database] = owner
+            return True
+
+        def compare_locale(self, database: str, declared: dict[str, str]) -> None:
+            for row in self.rows(f"SELECT * FROM pg_database WHERE datname = {literal(database)}"):
+                provider = {"c": "libc", "i": "icu"}.get(row["datlocprovider"], "builtin")
+                # The column has its shorter name from PostgreSQL 17 on.
+                names = {row["datcollate"], row["datctype"]} if provider == "libc" else {row.get("datlocale") or row["daticulocale"]}
+                if provider != declared["provider"] or not (
+                    are_locale(names, declared["name"]) or are_locale(names, self.canonical_locale(database))
+                ):
+                    self.report(
+                        "error",
+                        f"the database {database} has the {provider} locale {' and '.join(sorted(names))} instead of {declared['name']}",
+                        "PostgreSQL cannot change that. Remove the call, or declare another database and copy the data there with pg_dump",
+                    )
+
         def ensure_database(self, database: str, owner: str, user: str) -> bool:
             """Returns whether the database belongs to the owner."""
-            if database not in self.owners:
-                self.psql(f"CREATE DATABASE {name(database)} OWNER {name(owner)}")
-                print("created the database", database)
-                self.owners[database] = owner
+            if database not in self.owners and not self.create_database(database, owner):
+                return False
             if self.owners[database] not in (owner, user):
                 self.report(
                     "error",
@@ -1135,9 +1216,14 @@ data:
             declared = [*logins, *monitoring]
             # Roles with a colon are no users. This comes first, so that no other problem delays it.
             self.disable([role for role, row in self.roles.items() if row["is_ours"] and ":" not in role and role not in declared])
-            for database in self.state["databases"]:
+            for database, locale in self.state["locales"].items():
+                self.compare_locale(database, locale)
+            # The primary creates these owners, and their databases unless they have a locale.
+            for database, owner in self.state["databases"].items():
                 if database not in self.owners:
-                    raise UnavailableError(f"the primary has not created the database {database} yet")
+                    if database not in self.state["locales"] or owner not in self.roles:
+                        raise UnavailableError(f"the primary has not created the database {database} or its owner yet")
+                    self.create_database(database, owner)
             logins = {
                 user: login
                 for user, login in logins.items()
@@ -1168,6 +1254,7 @@ data:
                     shared.add((database, access))
             for login in logins.values():
                 self.set_memberships(login["owner"], [":".join(grant) for grant in login["grants"] if tuple(grant) in shared])
+            self.set_attributes(logins)
             # Users come last, so that the default privileges exist before an application creates its first table.
             for user, login in logins.items():
                 self.act_as_owner(user, login)
@@ -1212,13 +1299,15 @@ data:
           "secret": "/etc/statefulstack/logins/orders",
           "database": "orders",
           "owner": "orders:owner",
+          "attributes": {},
           "grants": []
         }
       ],
       "monitoring": {
         "monitoring": "/etc/statefulstack/monitoring/password"
       },
-      "databases": [],
+      "databases": {},
+      "locales": {},
       "closesAll": true,
       "pooler": {
         "pooler:auth": "/etc/statefulstack/pooler/password"
@@ -1866,7 +1955,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-51e903d6
+  name: shop-reconcile-1a830be6
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -1910,7 +1999,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: "7a27ac008b74dfa45e9f7ac0bb1defe0d502130a1ae866dc4a3b268d6350a35a"
+          value: "4bd688f51fa757cc21395f97dc9e1655bfbcde3f8dbba66f4b8a23d86a1604ec"
         resources:
           limits:
             memory: 128Mi

@@ -69,6 +69,7 @@ nav:
       - Placement, resources and pod rules: pods.md
       - Connect applications: applications.md
       - Secure a stack: security.md
+      - Load balancers: load-balancers.md
       - Secure a running cluster: secure-running-cluster.md
       - Create Secrets: create-secrets.md
       - Apply changes with apply: apply.md

@@ -44,6 +44,7 @@ import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.ApplicationBase;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.InvalidStackException;
+import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.Manifests;
 import dev.statefulstack.stack.ProcessBase;
 import dev.statefulstack.stack.Requirement;

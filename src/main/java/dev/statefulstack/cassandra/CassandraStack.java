@@ -17,6 +17,7 @@ import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
@@ -367,6 +368,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         return CassandraPlanner.clientNeeds(settings);
+    }
+
+    @Override
+    protected ConfigContract configContract(Settings settings) {
+        return CassandraContract.of(settings);
     }
 
     @Override

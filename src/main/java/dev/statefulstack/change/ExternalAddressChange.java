@@ -43,7 +43,7 @@ final class ExternalAddressChange {
                 .map(system -> system.externalAddress(service, manifests))
                 .filter(address -> !address.isEmpty())
                 .findFirst()
-                .orElseGet(() -> service.name().equals(service.stack() + "-external")
+                .orElseGet(() -> service.name().endsWith("-external")
                         ? Nodes.text(service.root(), "metadata", "annotations", Labels.EXTERNAL_HOST)
                         : "");
     }

@@ -22,6 +22,7 @@ import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
@@ -384,6 +385,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     /** Without {@code secure()}, nodes use the one certificate as TLS servers and as TLS clients. */
+    @Override
+    protected ConfigContract configContract(Settings settings) {
+        return ElasticsearchContract.of(settings);
+    }
+
     @Override
     protected Encryption encryption(Settings settings) {
         return new Encryption(

@@ -59,7 +59,7 @@ final class EtcdConfig {
         return hasVariable(settings, key) || settings.options().sorted(OPTION).containsKey(key);
     }
 
-    private static boolean hasVariable(Settings settings, String key) {
+    static boolean hasVariable(Settings settings, String key) {
         String name = Etcd.variable("--" + key);
         return settings.envSettings().stream()
                 .anyMatch(variable -> variable.get().name().equals(name));

@@ -21,6 +21,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -156,6 +157,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         return EtcdSecurity.clientNeeds(settings.security());
+    }
+
+    @Override
+    protected ConfigContract configContract(Settings settings) {
+        return EtcdContract.of(settings);
     }
 
     @Override

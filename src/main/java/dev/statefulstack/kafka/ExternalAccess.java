@@ -23,6 +23,7 @@ public final class ExternalAccess {
     private final boolean keepsClientAddress;
     private final Map<String, String> annotations;
     private final ServicePlan.@Nullable Gateway gateway;
+    private final @Nullable String className;
     private final String expression;
 
     private ExternalAccess(
@@ -31,7 +32,9 @@ public final class ExternalAccess {
             boolean keepsClientAddress,
             Map<String, String> annotations,
             ServicePlan.@Nullable Gateway gateway,
+            @Nullable String className,
             String typed) {
+        this.className = className;
         this.gateway = gateway;
         this.host = host;
         this.firstPort = firstPort;
@@ -49,7 +52,7 @@ public final class ExternalAccess {
      */
     public static ExternalAccess loadBalancers(String hosts) {
         return new ExternalAccess(
-                textOf(hosts), null, false, new TreeMap<>(), null, "loadBalancers(" + quote(hosts) + ")");
+                textOf(hosts), null, false, new TreeMap<>(), null, null, "loadBalancers(" + quote(hosts) + ")");
     }
 
     /**
@@ -66,6 +69,7 @@ public final class ExternalAccess {
                 firstPort,
                 false,
                 new TreeMap<>(),
+                null,
                 null,
                 "nodePorts(" + quote(host) + ", " + firstPort + ")");
     }
@@ -94,6 +98,7 @@ public final class ExternalAccess {
                 false,
                 new TreeMap<>(),
                 new ServicePlan.Gateway(textOf(namespace), textOf(name), port),
+                null,
                 "gateway(" + quote(hosts) + ", " + quote(namespace) + ", " + quote(name) + typedPort + ")");
     }
 
@@ -113,6 +118,7 @@ public final class ExternalAccess {
                 keepsClientAddress,
                 more,
                 gateway,
+                className,
                 expression + ".annotation(" + quote(key) + ", " + quote(text) + ")");
     }
 
@@ -121,7 +127,20 @@ public final class ExternalAccess {
      * Kubernetes node that runs a broker then accepts its traffic; load balancers detect this with health checks.
      */
     public ExternalAccess keepClientAddress() {
-        return new ExternalAccess(host, firstPort, true, annotations, gateway, expression + ".keepClientAddress()");
+        return new ExternalAccess(
+                host, firstPort, true, annotations, gateway, className, expression + ".keepClientAddress()");
+    }
+
+    /** Sets the {@code loadBalancerClass} of the Services of {@link #loadBalancers}, which selects their controller. */
+    public ExternalAccess loadBalancerClass(String name) {
+        return new ExternalAccess(
+                host,
+                firstPort,
+                keepsClientAddress,
+                annotations,
+                gateway,
+                textOf(name),
+                expression + ".loadBalancerClass(" + quote(name) + ")");
     }
 
     /** Maps null to an empty string, so that validation reports it together with all other mistakes. */
@@ -147,6 +166,11 @@ public final class ExternalAccess {
     /** Null unless the brokers are behind a Gateway. */
     ServicePlan.@Nullable Gateway parent() {
         return gateway;
+    }
+
+    @Nullable
+    String className() {
+        return className;
     }
 
     boolean keepsClientAddress() {

@@ -149,6 +149,7 @@ final class ExternalAddresses {
                         nodePort,
                         access.keepsClientAddress(),
                         annotations,
+                        access.className(),
                         List.of(),
                         gateway == null ? null : new ServicePlan.Route(gateway, host(access, member))));
     }

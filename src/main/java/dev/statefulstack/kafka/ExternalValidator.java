@@ -45,6 +45,8 @@ final class ExternalValidator extends ChecksBase {
             "kafka-external-annotation-illegal",
             "the API server rejects invalid annotation keys, and an unknown placeholder has no value",
             "apimachinery pkg/util/validation/validation.go");
+    private static final Rule CLASS =
+            Rule.fatal("kafka-external-class-illegal", "the API server rejects the Service", "statefulstack");
     private static final Rule PLAINTEXT = Rule.warning(
             "kafka-external-plaintext",
             "without authentication, anyone who can reach the address can read and write every topic; without TLS, anyone"
@@ -99,6 +101,7 @@ final class ExternalValidator extends ChecksBase {
         security();
         name();
         annotations();
+        loadBalancerClass();
         ServicePlan.Gateway gateway = access.parent();
         if (gateway != null) {
             gateway(gateway);
@@ -158,6 +161,15 @@ final class ExternalValidator extends ChecksBase {
                     "'" + ExternalAddresses.service(settings.name(), ExternalAddresses.BOOTSTRAP)
                             + "' is too long for a Service",
                     "use a name of at most " + (settings.name().length() - tooMany) + " characters for the stack");
+        }
+    }
+
+    private void loadBalancerClass() {
+        String name = access.className();
+        if (name != null && (access.firstPort() != null || access.parent() != null)) {
+            add(CLASS, "only load balancers have a class", "remove .loadBalancerClass(name)");
+        } else if (name != null && !Names.isQualifiedName(name)) {
+            add(CLASS, "'" + name + "' is not a load balancer class", "write a name such as \"service.k8s.aws/nlb\"");
         }
     }
 

@@ -21,6 +21,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.BackupGap;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
@@ -709,6 +710,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
             }
         }
         return ClientNeeds.UNKNOWN;
+    }
+
+    @Override
+    protected ConfigContract configContract(Settings settings) {
+        return KafkaContract.of(settings);
     }
 
     @Override

@@ -28,6 +28,10 @@ final class TopicChange {
             "kafka-partitions-reduced",
             "Kafka cannot remove partitions from a topic",
             "Apache Kafka documentation: modifying topics");
+    private static final Rule COLLIDES = Rule.warning(
+            "kafka-topic-collides",
+            "the removed topic stays, and Kafka refuses a name that differs from it only in dots and underscores",
+            "statefulstack");
     private static final Rule MORE = Rule.info(
             "kafka-partitions-added",
             "existing records stay where they are, so new records of a key can go to another partition and be read out of order",
@@ -137,7 +141,21 @@ final class TopicChange {
                 "keep the old settings until no consumer needs the older records");
         if (!removed.isEmpty()) {
             removed(removed);
+            collisions(removed);
         }
+    }
+
+    private void collisions(List<String> removed) {
+        Map<String, String> kept = new HashMap<>();
+        removed.forEach(name -> kept.put(name.replace('.', '_'), name));
+        List<String> pairs = new ArrayList<>();
+        for (String name : after.topics().keySet()) {
+            String other = kept.get(name.replace('.', '_'));
+            if (other != null) {
+                pairs.add(name + " collides with " + other);
+            }
+        }
+        report(Effect.IGNORED, COLLIDES, "not created: ", pairs, "use another name, or delete the old topic first");
     }
 
     /** Brokers of new versions leave the default to the controllers, and the stack gives its internal topics the same one. */

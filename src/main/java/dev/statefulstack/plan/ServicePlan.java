@@ -39,6 +39,7 @@ public record ServicePlan(
      * @param nodePort the node port; null for a LoadBalancer
      * @param keepsClientAddress whether to preserve the client's source IP; nodes without a member then drop the traffic
      * @param annotations the Service's annotations, such as those for load balancer and DNS controllers
+     * @param loadBalancerClass selects the load balancer's controller; null for the cluster's default
      * @param sourceRanges the only addresses that may connect, in CIDR notation; empty for all
      * @param route the way through a Gateway, in place of a load balancer; null for none
      */
@@ -47,6 +48,7 @@ public record ServicePlan(
             @Nullable Integer nodePort,
             boolean keepsClientAddress,
             Map<String, String> annotations,
+            @Nullable String loadBalancerClass,
             List<String> sourceRanges,
             @Nullable Route route) {
         public ExternalExposure {

@@ -8,8 +8,6 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Task;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
@@ -50,12 +48,7 @@ final class ExtensionChange {
     }
 
     private static List<Extension> declared(Workload set, Documents manifests) {
-        String name = Task.name(set.name(), DesiredState.JOB);
-        return manifests.named(set.namespace(), name).stream()
-                .filter(document -> document.kind().equals("ConfigMap"))
-                .flatMap(map ->
-                        Nodes.maps(Patroni.json(Nodes.text(map.root(), "data", PostgreSqlLogins.STATE)), "extensions")
-                                .stream())
+        return Nodes.maps(PostgreSqlLogins.stateIn(set, manifests), "extensions").stream()
                 .map(extension -> new Extension(Nodes.text(extension, "in"), Nodes.text(extension, "name")))
                 .toList();
     }

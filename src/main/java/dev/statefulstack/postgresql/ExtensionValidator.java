@@ -41,11 +41,13 @@ final class ExtensionValidator extends ChecksBase {
             unit vchord vector vectorscale
             """;
 
+    /** The libraries that work by being loaded, and have no extension. */
+    private static final String MODULES =
+            "auth_delay auto_explain basebackup_to_shell passwordcheck pg_overexplain pgextwlist sepgsql";
+
     /** The libraries that do not have the name of an extension. */
-    private static final String LIBRARIES = """
-            auth_delay auto_explain basebackup_to_shell basic_archive passwordcheck pg_overexplain pgextwlist pgoutput
-            plpython3 plugin_debugger postgis-3 sepgsql test_decoding wal2json
-            """;
+    private static final String LIBRARIES =
+            MODULES + " basic_archive pgoutput plpython3 plugin_debugger postgis-3 test_decoding wal2json";
 
     private final @Nullable ImageReference image;
 
@@ -102,6 +104,14 @@ final class ExtensionValidator extends ChecksBase {
                 + (image.bareTag().contains("-oss") ? "" : " timescaledb_toolkit");
         List<String> known = List.of((EXTENSIONS + others + ofTag).split("\\s+", -1));
         if (known.contains(name)) {
+            return;
+        }
+        if (List.of(MODULES.split(" ", -1)).contains(name)) {
+            add(
+                    rule,
+                    call,
+                    "'" + name + "' is a library, not an extension",
+                    "load it with .config(\"" + Extension.PRELOAD + "\", \"" + name + "\")");
             return;
         }
         // Projects such as pgvector have a prefix that their extensions lack.

@@ -69,7 +69,9 @@ public final class Patroni {
             .stoppingToSecure(member -> member.variable(ETCD) == null || EtcdAccess.authenticates(member)
                     ? ""
                     : "the leader lock moves to the keys of its login in etcd")
-            .comparing(PatroniChange::check, Rule.in(PatroniChange.class, ExtensionChange.class, MajorUpgrade.class))
+            .comparing(
+                    PatroniChange::check,
+                    Rule.in(PatroniChange.class, ExtensionChange.class, LocaleChange.class, MajorUpgrade.class))
             .health(server -> runsIn(server.container()) ? PatroniHealth.of(server) : PostgreSql.health(server))
             .healthChecks(PostgreSqlSessions::of)
             .administration(new PostgreSqlAdministration())

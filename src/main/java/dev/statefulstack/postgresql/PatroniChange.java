@@ -112,6 +112,7 @@ final class PatroniChange {
             return;
         }
         ExtensionChange.check(set, versions, verdicts);
+        LocaleChange.check(set, versions, verdicts);
         pooler(now);
         if (!dcs(old).equals(dcs(now))) {
             add(
@@ -125,7 +126,7 @@ final class PatroniChange {
         MapNode was = Patroni.file(set.before(), versions.before());
         MapNode is = Patroni.file(set.after(), versions.after());
         if (was != null && is != null) {
-            databases(Nodes.strings(was, "databases"), Nodes.strings(is, "databases"), now);
+            databases(PostgreSqlConfig.databasesIn(was), PostgreSqlConfig.databasesIn(is), now);
             limits(was, is, now);
             walLevel(was, is);
             tls(

@@ -11,10 +11,13 @@ import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.TlsMode;
+import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * PgBouncer, as a Deployment in front of the primary's Service. It looks up each user's SCRAM verifier in PostgreSQL, so it has no list of
@@ -24,6 +27,12 @@ record Pooler(Settings settings) {
     static final String COMPONENT = "pooler";
     static final int PORT = 6432;
     static final String POOL_SIZE = "default_pool_size";
+
+    static final Option<Amount> CPU = Option.of("poolerCpu");
+    static final Option<Amount> MEMORY = Option.of("poolerMemory");
+
+    /** @param limit null for the default: none for CPU, and the request for memory */
+    record Amount(String request, @Nullable String limit) {}
 
     /** The Job disables no role with a colon, so a removed pooler works until its clients have left. The function that it calls is in a schema of the same name. */
     static final String USER = "pooler:auth";
@@ -66,10 +75,8 @@ record Pooler(Settings settings) {
                         Integer.toString(PORT),
                         "metrics-port",
                         Integer.toString(METRICS_PORT));
-        CustomStack pod = component
+        CustomStack pod = withResources(component)
                 .replicas(replicas())
-                .cpu("100m")
-                .memory("256Mi")
                 .user(settings.user(1000))
                 .readOnlyRoot()
                 .port("pgbouncer", PORT)
@@ -88,6 +95,13 @@ record Pooler(Settings settings) {
         }
         String tls = settings.security().tlsSecret();
         return tls == null ? pod : pod.secretFolder(PostgreSqlConfig.TLS_FOLDER, tls);
+    }
+
+    private CustomStack withResources(CustomStack pod) {
+        Amount cpu = Objects.requireNonNullElse(settings.options().find(CPU), new Amount("100m", null));
+        Amount memory = Objects.requireNonNullElse(settings.options().find(MEMORY), new Amount("256Mi", null));
+        return (cpu.limit == null ? pod.cpu(cpu.request) : pod.cpu(cpu.request, cpu.limit))
+                .memory(memory.request, Objects.requireNonNullElse(memory.limit, memory.request));
     }
 
     Plan complete(Plan pods) {

@@ -4,20 +4,29 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Framework;
-import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the pooler's options, and that the connections of the applications or of the pooler fit into {@code max_connections}. */
@@ -35,6 +44,11 @@ final class PoolerValidator extends ChecksBase {
             "PostgreSQL sees the address of the pooler, and not that of its client",
             "statefulstack");
 
+    static final Rule PRIVILEGED = Rule.warning(
+            "postgres-pooler-refuses-login",
+            "the pooler gets no password hash of a superuser or a replication user",
+            "statefulstack");
+
     /** The settings with a number that neither the stack nor its security depends on. */
     private static final String NUMBERS = """
             autodb_idle_timeout cancel_wait_timeout client_idle_timeout client_login_timeout default_pool_size
@@ -43,6 +57,18 @@ final class PoolerValidator extends ChecksBase {
             max_user_client_connections max_user_connections min_pool_size query_timeout query_wait_timeout
             reserve_pool_size reserve_pool_timeout server_check_delay server_connect_timeout server_idle_timeout
             server_lifetime server_login_retry stats_period tcp_keepidle tcp_keepintvl tcp_user_timeout""";
+
+    /** Those that are seconds, which may have a fraction. */
+    private static final String SECONDS = "(?!tcp_).*_timeout|server_(check_delay|lifetime|login_retry)";
+
+    /** For PgBouncer, the script that watches it, and its psql. */
+    private static final long LEAST_MEMORY = 64L << 20;
+
+    private static final String PER_DATABASE = "max_db_connections";
+    private static final String PER_USER = "max_user_connections";
+    private static final long UNLIMITED = Integer.MAX_VALUE;
+
+    private record Pool(String user, String database) {}
 
     private final Options options;
 
@@ -53,8 +79,13 @@ final class PoolerValidator extends ChecksBase {
 
     void run() {
         if (!Pooler.isIn(settings)) {
-            options.given(PostgreSqlStack.POOLER_CONFIG)
-                    .forEach(line -> reportNoEffect(line, "the stack has no pooler", "call .pooler()"));
+            for (Option<?> option : List.of(PostgreSqlStack.POOLER_CONFIG, Pooler.CPU, Pooler.MEMORY)) {
+                options.given(option)
+                        .forEach(call -> reportNoEffect(call, "the stack has no pooler", "call .pooler()"));
+            }
+            if (settings.externalPoolerSetting() != null) {
+                add(ILLEGAL, settings.externalPoolerSetting(), "the stack has no pooler", "call .pooler()");
+            }
             applications();
             return;
         }
@@ -78,7 +109,73 @@ final class PoolerValidator extends ChecksBase {
         }
         settings.loginSettings()
                 .forEach(login -> reserved(login, List.of(login.get().name())));
+        for (Setting<LoginOptions.Attribute> call : options.given(LoginOptions.ATTRIBUTE)) {
+            if (List.of(RoleAttribute.SUPERUSER, RoleAttribute.REPLICATION)
+                    .contains(call.get().attribute())) {
+                add(
+                        PRIVILEGED,
+                        call,
+                        "the login " + call.get().login() + " cannot connect through the pooler",
+                        "connect it to the primary's Service, or give the attribute to a separate login");
+            }
+        }
+        resources();
         pools();
+    }
+
+    private void resources() {
+        if (new Pooler(settings).replicas() < 1) {
+            add(
+                    ILLEGAL,
+                    options.setting(PostgreSqlStack.POOLER),
+                    "the pooler has no pod",
+                    "write 1 or more, or call .withoutPooler()");
+        }
+        for (Setting<Pooler.Amount> call : options.given(Pooler.CPU)) {
+            String limit = call.get().limit();
+            BigDecimal request = cores(call, call.get().request(), true);
+            if (limit != null) {
+                checkLimit(call, request, cores(call, limit, false));
+            }
+        }
+        for (Setting<Pooler.Amount> call : options.given(Pooler.MEMORY)) {
+            long request = bytes(call, call.get().request());
+            long limit = bytes(
+                    call,
+                    Objects.requireNonNullElse(call.get().limit(), call.get().request()));
+            checkLimit(call, BigDecimal.valueOf(request), BigDecimal.valueOf(limit));
+            if (limit > 0 && limit < LEAST_MEMORY) {
+                add(
+                        PostgreSqlValidator.MEMORY,
+                        call,
+                        "a Python script runs in the same container as PgBouncer",
+                        "write \"64Mi\" or more");
+            }
+        }
+    }
+
+    /** Returns 0 for an invalid size. */
+    private long bytes(Setting<?> call, String size) {
+        Long bytes = Quantities.parseBytes(size);
+        if (bytes == null || Quantities.lacksUnit(bytes)) {
+            add(
+                    AmountRules.ILLEGAL,
+                    call,
+                    "'" + size + "' is not a size of at least 1Mi",
+                    AmountRules.sizeFix(size, "256Mi"));
+            return 0;
+        }
+        return bytes;
+    }
+
+    private void checkLimit(Setting<?> call, BigDecimal request, BigDecimal limit) {
+        if (limit.signum() > 0 && limit.compareTo(request) < 0) {
+            add(
+                    AmountRules.ILLEGAL,
+                    call,
+                    "the limit is below the request",
+                    "write the request first, and then the limit");
+        }
     }
 
     private void reserved(Setting<?> call, List<String> names) {
@@ -90,10 +187,18 @@ final class PoolerValidator extends ChecksBase {
     private void setting(Setting<KeyValue> line) {
         String key = line.get().key();
         List<String> known = new ArrayList<>(List.of(NUMBERS.split("\\s+", -1)));
-        if (known.contains(key)) {
+        if (key.equals("max_client_conn") && number(line.get().value(), 1) == 0) {
+            add(
+                    ILLEGAL,
+                    line,
+                    "PgBouncer would refuse every client",
+                    "write the most clients of one pod, such as 2000");
+        } else if (known.contains(key) && key.matches(SECONDS)) {
+            value(line, "[0-9]{1,9}(\\.[0-9]{1,6})?", "a number of seconds without a unit");
+        } else if (known.contains(key)) {
             value(line, "[0-9]{1,9}", "a whole number without a unit");
         } else if (key.equals("pool_mode")) {
-            value(line, "transaction|session|statement", "transaction, session or statement");
+            value(line, "(?i)transaction|session|statement", "transaction, session or statement");
         } else if (key.matches("ignore_startup_parameters|track_extra_parameters")) {
             value(line, "[\\w., ]*", "parameter names, separated by commas");
         } else {
@@ -120,21 +225,64 @@ final class PoolerValidator extends ChecksBase {
     /** PgBouncer has a pool for each pair of user and database. */
     private void pools() {
         Pooler pooler = new Pooler(settings);
-        long pools = options.values(PostgreSqlStack.DATABASE).size();
+        Map<String, String> tuning = pooler.tuning();
+        Set<Pool> pools = new LinkedHashSet<>();
+        options.values(PostgreSqlStack.DATABASE)
+                .forEach(database -> pools.add(new Pool(database.owner(), database.name())));
         for (Login login : settings.security().logins()) {
-            pools += 1
-                    + login.grants().stream()
-                            .map(Grant::name)
-                            .filter(name -> !name.equals(login.name()))
-                            .distinct()
-                            .count();
+            pools.add(new Pool(login.name(), login.name()));
+            login.grants().forEach(grant -> pools.add(new Pool(login.name(), grant.name())));
         }
-        long size = number(pooler.tuning().get(Pooler.POOL_SIZE), 0);
+        Setting<?> call = options.setting(PostgreSqlStack.POOLER);
+        String option = ".poolerConfig(\"" + Pooler.POOL_SIZE + "\", n)";
+        long size = poolSize(tuning);
+        if (size >= UNLIMITED) {
+            add(TOO_MANY, call, "a pool size of 0 means no limit", "set a limit with " + option);
+            return;
+        }
         fits(
-                pooler.replicas() * pools * size,
-                options.setting(PostgreSqlStack.POOLER),
-                Counts.of(pooler.replicas(), "pooler pod") + " with " + Counts.of(pools, "pool") + " of " + size,
-                "lower .poolerConfig(\"" + Pooler.POOL_SIZE + "\", n)");
+                pooler.replicas() * connections(pools, tuning),
+                call,
+                Counts.of(pooler.replicas(), "pooler pod") + " with " + Counts.of(pools.size(), "pool") + " of " + size,
+                "lower " + option);
+        for (Setting<LoginOptions.Limit> limit : options.given(LoginOptions.LIMIT)) {
+            List<Pool> own = pools.stream()
+                    .filter(pool -> pool.user.equals(limit.get().login()))
+                    .toList();
+            long wanted = pooler.replicas() * connections(own, tuning);
+            if (wanted > limit.get().connections()) {
+                add(
+                        TOO_MANY,
+                        limit,
+                        "the pooler can open " + wanted + " connections for this login",
+                        "raise the limit, or lower " + option);
+            }
+        }
+    }
+
+    private static long poolSize(Map<String, String> tuning) {
+        return Math.min(
+                limit(tuning, Pooler.POOL_SIZE) + number(tuning.get("reserve_pool_size"), 0),
+                Math.min(limit(tuning, PER_DATABASE), limit(tuning, PER_USER)));
+    }
+
+    /** Returns the most connections that one pod opens for these pools. */
+    private static long connections(Collection<Pool> pools, Map<String, String> tuning) {
+        return Math.min(
+                capped(pools, Pool::database, poolSize(tuning), limit(tuning, PER_DATABASE)),
+                capped(pools, Pool::user, poolSize(tuning), limit(tuning, PER_USER)));
+    }
+
+    private static long capped(Collection<Pool> pools, Function<Pool, String> group, long size, long limit) {
+        Map<String, Long> sums = new TreeMap<>();
+        pools.forEach(pool -> sums.merge(group.apply(pool), size, Long::sum));
+        return sums.values().stream().mapToLong(sum -> Math.min(sum, limit)).sum();
+    }
+
+    /** An invalid value has its own finding, and counts as 1. */
+    private static long limit(Map<String, String> tuning, String key) {
+        long limit = number(tuning.getOrDefault(key, "0"), 1);
+        return limit == 0 ? UNLIMITED : limit;
     }
 
     private void applications() {

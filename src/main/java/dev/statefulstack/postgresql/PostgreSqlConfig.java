@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
@@ -10,6 +11,7 @@ import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,9 @@ final class PostgreSqlConfig {
 
     /** The name of a role's password volume is this prefix and the role's index. */
     static final String PASSWORD = "password-";
+
+    /** The key of the databases with a locale. The Job creates them, because it can report a locale that the server rejects. */
+    private static final String DATABASES_OF_JOB = "databasesOfJob";
 
     /** Patroni reads these only from its DCS. Source: patroni/patroni patroni/postgresql/config.py CMDLINE_OPTIONS. */
     static final List<String> DCS_PARAMETERS = List.of(
@@ -85,12 +90,16 @@ final class PostgreSqlConfig {
         Map<String, String> passwords = new LinkedHashMap<>();
         passwordFiles().forEach((role, file) -> passwords.put(role, file.mountPath() + "/" + file.key()));
         Map<String, String> databases = new TreeMap<>();
-        options.values(PostgreSqlStack.DATABASE).forEach(database -> databases.put(database.name(), database.owner()));
+        Map<String, String> localized = new TreeMap<>();
+        Map<String, DatabaseLocale> locales = DatabaseLocale.byDatabase(options);
+        for (Database database : options.values(PostgreSqlStack.DATABASE)) {
+            (locales.containsKey(database.name()) ? localized : databases).put(database.name(), database.owner());
+        }
         Map<String, String> own = parameters();
         // A null removes an earlier value from the DCS.
         Map<String, @Nullable String> shared = new TreeMap<>();
         DCS_PARAMETERS.forEach(name -> shared.put(name, own.remove(name)));
-        return Json.write(Json.object(
+        Map<String, @Nullable Object> file = Json.object(
                 "founder",
                 settings.release() == null ? settings.name() + "-" + settings.firstOrdinal() : null,
                 "passwords",
@@ -102,7 +111,18 @@ final class PostgreSqlConfig {
                 "shared",
                 shared(shared),
                 "patroni",
-                patroni(own)));
+                patroni(own));
+        if (!localized.isEmpty()) {
+            file.put(DATABASES_OF_JOB, localized);
+        }
+        return Json.write(file);
+    }
+
+    /** Returns the owner of each database that the file declares. */
+    static Map<String, String> databasesIn(@Nullable MapNode file) {
+        Map<String, String> owners = new TreeMap<>(Nodes.strings(file, "databases"));
+        owners.putAll(Nodes.strings(file, DATABASES_OF_JOB));
+        return owners;
     }
 
     private Map<String, @Nullable Object> shared(Map<String, @Nullable String> parameters) {

@@ -181,7 +181,7 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
         Workload set = member.set();
         passwords(Patroni.password(set, 0), Patroni.password(set, 1), calls);
         List<String> roles = new ArrayList<>(Nodes.strings(file, "passwords").keySet());
-        Nodes.strings(file, "databases").forEach((name, owner) -> {
+        PostgreSqlConfig.databasesIn(file).forEach((name, owner) -> {
             Env.SecretKey key = Patroni.password(set, roles.indexOf(owner));
             calls.add("database", name, owner, key.secret(), key.key());
         });

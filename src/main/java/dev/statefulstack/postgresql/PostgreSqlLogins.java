@@ -1,6 +1,9 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.OwnedData;
+import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.AdminClient;
 import dev.statefulstack.plan.Container;
@@ -16,8 +19,10 @@ import dev.statefulstack.plan.Resources;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.Storage;
+import dev.statefulstack.plan.Task;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -69,11 +74,21 @@ final class PostgreSqlLogins {
         return login;
     }
 
+    /** Returns the {@link #STATE} in a stack's manifests; null if it has no Job. */
+    static @Nullable MapNode stateIn(Workload set, Documents manifests) {
+        return manifests.named(set.namespace(), Task.name(set.name(), DesiredState.JOB)).stream()
+                .filter(document -> document.kind().equals("ConfigMap"))
+                .findFirst()
+                .map(map -> Patroni.json(Nodes.text(map.root(), "data", STATE)))
+                .orElse(null);
+    }
+
     /** Returns null if the Job would have nothing to do. */
     @Nullable
     DesiredState desiredState(Plan plan) {
         if (!mode.managesRoles()
                 && security.logins().isEmpty()
+                && DatabaseLocale.byDatabase(settings.options()).isEmpty()
                 && !Pooler.isIn(settings)
                 && Extension.of(settings.options()).isEmpty()) {
             return null;
@@ -101,14 +116,19 @@ final class PostgreSqlLogins {
                     database(login.name()),
                     "owner",
                     login.name() + ":owner",
+                    "attributes",
+                    LoginOptions.of(settings.options(), login.name()),
                     "grants",
                     grants));
         }
-        // The primary creates these, so the Job waits for them.
-        List<String> databases = settings.options().values(PostgreSqlStack.DATABASE).stream()
-                .map(Database::name)
-                .sorted()
-                .toList();
+        Map<String, String> databases = new TreeMap<>();
+        settings.options()
+                .values(PostgreSqlStack.DATABASE)
+                .forEach(database -> databases.put(database.name(), database.owner()));
+        Map<String, Object> locales = new TreeMap<>();
+        DatabaseLocale.byDatabase(settings.options())
+                .forEach((database, locale) ->
+                        locales.put(database, Json.object("provider", locale.provider(), "name", locale.name())));
         Map<String, @Nullable Object> state = Json.object(
                 "adminPassword",
                 SecurePaths.ADMIN_PASSWORD,
@@ -124,6 +144,8 @@ final class PostgreSqlLogins {
                 hasMonitoringUser ? Json.object(Security.MONITORING_USER, MONITORING_PASSWORD) : Json.object(),
                 "databases",
                 databases,
+                "locales",
+                locales,
                 "closesAll",
                 mode.restrictsAccess());
 

@@ -24,9 +24,11 @@ import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -100,9 +102,65 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
                 key);
     }
 
-    /** Removes the declaration of a {@link #database} and of its extensions. A running cluster keeps the data. */
+    /** Removes the declaration of a {@link #database} and of its locale and extensions. A running cluster keeps the data. */
     public PostgreSqlStack withoutDatabase(String name) {
-        return discard(EXTENSION, name).unset(DATABASE, name, "withoutDatabase");
+        return discard(EXTENSION, name).discard(DatabaseLocale.OPTION, name).unset(DATABASE, name, "withoutDatabase");
+    }
+
+    /**
+     * Creates a database with this locale of the C library, such as {@code C} or {@code en_US.UTF-8}. An existing database keeps its locale.
+     *
+     * @param database that of a login or of {@link #database}
+     */
+    public PostgreSqlStack locale(String database, String locale) {
+        return put(DatabaseLocale.OPTION, DatabaseLocale.of(database, DatabaseLocale.LIBC, locale), database, locale);
+    }
+
+    /** Like {@link #locale}, with an ICU language tag such as {@code de-DE}. It needs no locale in the image. */
+    public PostgreSqlStack icuLocale(String database, String locale) {
+        return put(
+                DatabaseLocale.OPTION.called("icuLocale"),
+                DatabaseLocale.of(database, DatabaseLocale.ICU, locale),
+                database,
+                locale);
+    }
+
+    /** Undoes {@link #locale} and {@link #icuLocale}. */
+    public PostgreSqlStack withoutLocale(String database) {
+        return unset(DatabaseLocale.OPTION, database, "withoutLocale");
+    }
+
+    /** Gives a login an attribute, such as {@code RoleAttribute.CREATEDB}. Calls add up, and removing one revokes its attribute. */
+    public PostgreSqlStack loginAttribute(String login, RoleAttribute attribute) {
+        return add(
+                LoginOptions.ATTRIBUTE,
+                login == null || attribute == null ? null : new LoginOptions.Attribute(login, attribute),
+                login,
+                attribute);
+    }
+
+    /** Removes an attribute that {@link #loginAttribute} added. */
+    public PostgreSqlStack withoutLoginAttribute(String login, RoleAttribute attribute) {
+        return unsetMatching(
+                LoginOptions.ATTRIBUTE,
+                new LoginOptions.Attribute(login, attribute)::equals,
+                "withoutLoginAttribute",
+                login,
+                attribute);
+    }
+
+    /** Limits the connections of a login to each member. Default: no limit. */
+    public PostgreSqlStack connectionLimit(String login, int connections) {
+        return put(
+                LoginOptions.LIMIT,
+                login == null ? null : new LoginOptions.Limit(login, connections),
+                login,
+                connections);
+    }
+
+    /** Undoes {@link #connectionLimit}. */
+    public PostgreSqlStack withoutConnectionLimit(String login) {
+        return unset(LoginOptions.LIMIT, login, "withoutConnectionLimit");
     }
 
     /**
@@ -149,16 +207,53 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
      * {@code <name>-pooler}.
      */
     public PostgreSqlStack pooler() {
-        return record(POOLER, 2)
-                .record(
-                        POOLER_PASSWORD,
-                        new Env.SecretKey(
-                                Pooler.name(name()), SecurePaths.PASSWORD, "the password of the pooler's user"));
+        return record(POOLER, 2).withPoolerPassword();
     }
 
-    /** Undoes {@link #pooler} and {@link #poolerConfig}. */
+    /** Like {@link #pooler()}, with this number of pods. Each opens its own connections to the primary. */
+    public PostgreSqlStack pooler(int replicas) {
+        return set(POOLER, replicas).withPoolerPassword();
+    }
+
+    private PostgreSqlStack withPoolerPassword() {
+        return record(
+                POOLER_PASSWORD,
+                new Env.SecretKey(Pooler.name(name()), SecurePaths.PASSWORD, "the password of the pooler's user"));
+    }
+
+    /** Sets the CPU request of each pooler pod, without a limit. PgBouncer uses one core at most. Default: {@code 100m}. */
+    public PostgreSqlStack poolerCpu(String request) {
+        return record(Pooler.CPU, request == null ? null : new Pooler.Amount(request, null), request);
+    }
+
+    /** Sets the CPU request and limit of each pooler pod. */
+    public PostgreSqlStack poolerCpu(String request, String limit) {
+        return poolerAmount(Pooler.CPU, request, limit);
+    }
+
+    /** Sets the memory of each pooler pod, as both request and limit. Default: {@code 256Mi}. */
+    public PostgreSqlStack poolerMemory(String memory) {
+        return record(Pooler.MEMORY, memory == null ? null : new Pooler.Amount(memory, null), memory);
+    }
+
+    /** Sets the memory request and limit of each pooler pod. */
+    public PostgreSqlStack poolerMemory(String request, String limit) {
+        return poolerAmount(Pooler.MEMORY, request, limit);
+    }
+
+    private PostgreSqlStack poolerAmount(Option<Pooler.Amount> option, String request, String limit) {
+        return record(
+                option, request == null || limit == null ? null : new Pooler.Amount(request, limit), request, limit);
+    }
+
+    /** Undoes {@link #pooler} and all options of the pooler. */
     public PostgreSqlStack withoutPooler() {
-        return unset(POOLER).unset(POOLER_PASSWORD).unset(POOLER_CONFIG);
+        return unset(POOLER)
+                .unset(POOLER_PASSWORD)
+                .unset(POOLER_CONFIG)
+                .unset(Pooler.CPU)
+                .unset(Pooler.MEMORY)
+                .withoutExternalPooler();
     }
 
     /** Sets the mode, a limit or a timeout in {@code pgbouncer.ini}, such as {@code default_pool_size}. It restarts only the pooler. */
@@ -180,6 +275,21 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
      */
     public PostgreSqlStack external(String host, String... ranges) {
         return loadBalancer(host, ranges);
+    }
+
+    /** Exposes the primary through a load balancer with annotations or a class. */
+    public PostgreSqlStack external(LoadBalancer balancer) {
+        return loadBalancer(balancer);
+    }
+
+    /** Exposes the {@link #pooler} through the LoadBalancer Service {@code <name>-pooler-external}. It needs {@link #secure}. */
+    public PostgreSqlStack externalPooler(LoadBalancer balancer) {
+        return poolerLoadBalancer(balancer);
+    }
+
+    /** Undoes {@link #externalPooler}. */
+    public PostgreSqlStack withoutExternalPooler() {
+        return withoutPoolerLoadBalancer();
     }
 
     /** Undoes {@link #external}. */
@@ -289,6 +399,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     @Override
+    protected ConfigContract configContract(Settings settings) {
+        return PostgreSqlContract.of(settings);
+    }
+
+    @Override
     protected Encryption encryption(Settings settings) {
         return new Encryption(
                 new PostgreSqlPlanner(settings).certificateNames(), EnumSet.noneOf(Certificate.Need.class), true);
@@ -352,7 +467,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         // The address of etcd lists members that are removed too, so the leader lock moves to the Kubernetes API.
         return (shape.options().find(POOLER) == null ? shape : shape.set(POOLER, 1))
                 .size("512Mi")
-                .reset(SYNCHRONOUS_REPLICATION, ETCD)
+                .reset(SYNCHRONOUS_REPLICATION, ETCD, Pooler.CPU, Pooler.MEMORY)
                 .resetKeys(
                         CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
     }
@@ -434,6 +549,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         new HbaValidator(settings, report).run();
         new ExtensionValidator(settings, report).run();
         new PoolerValidator(settings, report).run();
+        new ContentValidator(settings, report).run();
     }
 
     @Override

@@ -130,7 +130,7 @@ final class PostgreSqlValidator extends ChecksBase {
                     line,
                     key + " is read-only: initdb sets it when the cluster is initialized",
                     key.matches("server_encoding|lc_.*")
-                            ? "remove it. For another encoding or locale, run CREATE DATABASE with TEMPLATE template0 before you add .database(...)"
+                            ? "remove it, and call .locale(database, locale). For another encoding, first run CREATE DATABASE with TEMPLATE template0"
                             : "remove it");
         } else if (value.matches("'[^']*'")) {
             add(ILLEGAL, line, "the quotes would be part of the value", "remove them");
@@ -152,14 +152,6 @@ final class PostgreSqlValidator extends ChecksBase {
                 && value.matches("(?i)off|false|no|0|local|remote_write")
                 && options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null) {
             add(UNSAFE, line, "it undoes .synchronousReplication()", "remove one of the two");
-        } else if (key.equals("shared_buffers")
-                && value.matches("[0-9]{1,6}[MG]B")
-                && Long.parseLong(value.replaceAll("\\D", "")) << (value.endsWith("GB") ? 30 : 20) > memory() / 4 * 3) {
-            add(
-                    MEMORY,
-                    line,
-                    "the buffers take more than three quarters of the memory",
-                    "remove it, or raise .memory(size)");
         } else if (key.matches(RECOVERY)) {
             reportNoEffect(line, "Patroni drops recovery parameters", "remove it");
         } else if (!key.contains(".")) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.rabbitmq;
 
+import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +9,9 @@ import java.util.Locale;
 enum PluginProtocol {
     MQTT(1883, 8883),
     STOMP(61613, 61614),
-    STREAM(5552, 5551);
+    STREAM(5552, 5551),
+    WEB_MQTT(15675, 15676),
+    WEB_STOMP(15674, 15673);
 
     final int plain;
     final int encrypted;
@@ -18,15 +21,40 @@ enum PluginProtocol {
         this.encrypted = encrypted;
     }
 
-    /** The name of its port, and the prefix of its configuration keys. */
+    /** Returns the prefix of its configuration keys. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    static List<PluginProtocol> of(List<String> plugins) {
+    /** Returns the name of its plaintext port. That of the TLS port ends in {@code s}. */
+    String portName() {
+        return id().replace('_', '-');
+    }
+
+    boolean isWebSocket() {
+        return this == WEB_MQTT || this == WEB_STOMP;
+    }
+
+    String tlsPortKey() {
+        return id() + (isWebSocket() ? ".ssl.port" : ".listeners.ssl.default");
+    }
+
+    /** Returns the key whose value {@code none} closes the plaintext port. */
+    String plaintextKey() {
+        return id() + (isWebSocket() ? ".tcp.listener" : ".listeners.tcp");
+    }
+
+    /**
+     * Returns the protocols whose listeners the stack manages. Only a secure stack manages those for WebSockets: elsewhere, users have
+     * their own settings and Services for them. A WebSocket plugin also starts the plugin of its protocol.
+     */
+    static List<PluginProtocol> of(Settings settings) {
+        List<String> plugins = settings.options().values(RabbitMqStack.PLUGIN);
+        boolean isSecure = RabbitMqSecurityMode.of(settings.security()).refusesAnonymous();
         List<PluginProtocol> protocols = new ArrayList<>();
         for (PluginProtocol each : values()) {
-            if (plugins.contains("rabbitmq_" + each.id())) {
+            boolean isNamed = plugins.contains("rabbitmq_" + each.id());
+            if (isSecure ? isNamed || plugins.contains("rabbitmq_web_" + each.id()) : isNamed && !each.isWebSocket()) {
                 protocols.add(each);
             }
         }

@@ -10,6 +10,7 @@ import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -31,6 +32,8 @@ final class RabbitMqConfig {
 
     /** The first version with this setting. */
     private static final Version ANONYMOUS_LOGIN_USER = Version.of(4, 0, 0);
+
+    static final String DECIMAL_UNITS = "[kmgt]b";
 
     private static final long MEBI = 1L << 20;
     private static final long GIBI = 1L << 30;
@@ -76,16 +79,24 @@ final class RabbitMqConfig {
 
     /** The text of {@code rabbitmq.conf}, with the placeholder {@code @{nodes}}. */
     String text() {
+        StringBuilder text = new StringBuilder();
+        lines().forEach((key, value) ->
+                text.append(key).append(" = ").append(value).append('\n'));
+        return text.append("@{nodes}\n").toString();
+    }
+
+    /** Returns the computed settings, and those of {@code config}. */
+    Map<String, String> lines() {
         Options options = settings.options();
         cluster();
         limits();
         lines.put("auth_mechanisms.1", "PLAIN");
         lines.put("auth_mechanisms.2", "AMQPLAIN");
         if (mode.clientTls().acceptsTls()) {
-            encryption(RabbitMqStack.servesPlaintext(settings), options.values(RabbitMqStack.PLUGIN));
+            encryption(RabbitMqStack.servesPlaintext(settings));
         }
         if (mode.refusesAnonymous()) {
-            refuseAnonymousClients(options.values(RabbitMqStack.PLUGIN));
+            refuseAnonymousClients();
         }
         if (settings.hasIpv6()) {
             // Unlike the other listeners, those for HTTP default to IPv4.
@@ -103,10 +114,7 @@ final class RabbitMqConfig {
         for (KeyValue line : options.values(RabbitMqStack.CONFIG)) {
             lines.put(line.key(), line.value());
         }
-        StringBuilder text = new StringBuilder();
-        lines.forEach(
-                (key, value) -> text.append(key).append(" = ").append(value).append('\n'));
-        return text.append("@{nodes}\n").toString();
+        return lines;
     }
 
     /**
@@ -160,16 +168,23 @@ final class RabbitMqConfig {
         }
     }
 
-    private void encryption(boolean isPlainToo, List<String> plugins) {
-        listener("", isPlainToo, RabbitMqStack.AMQPS);
-        for (PluginProtocol protocol : PluginProtocol.of(plugins)) {
-            listener(protocol.id() + ".", isPlainToo, protocol.encrypted);
+    private void encryption(boolean isPlainToo) {
+        listener("listeners.tcp", "listeners.ssl.default", isPlainToo, RabbitMqStack.AMQPS);
+        List<String> withCertificate = new ArrayList<>(List.of("ssl_options", "management.ssl"));
+        for (PluginProtocol protocol : PluginProtocol.of(settings)) {
+            listener(protocol.plaintextKey(), protocol.tlsPortKey(), isPlainToo, protocol.encrypted);
+            if (protocol.isWebSocket()) {
+                withCertificate.add(protocol.id() + ".ssl");
+                if (settings.hasIpv6()) {
+                    lines.put(protocol.id() + ".ssl.ip", "::");
+                }
+            }
         }
         if (mode.clientTls().acceptsPlaintext()) {
             lines.put("management.tcp.port", Integer.toString(RabbitMqStack.MANAGEMENT_PLAIN));
         }
         lines.put("management.ssl.port", Integer.toString(RabbitMqStack.MANAGEMENT_TLS));
-        for (String listener : List.of("ssl_options", "management.ssl")) {
+        for (String listener : withCertificate) {
             lines.put(listener + ".cacertfile", RabbitMqStack.TLS_FOLDER + "/ca.crt");
             lines.put(listener + ".certfile", RabbitMqStack.TLS_FOLDER + "/tls.crt");
             lines.put(listener + ".keyfile", RabbitMqStack.TLS_FOLDER + "/tls.key");
@@ -177,33 +192,40 @@ final class RabbitMqConfig {
     }
 
     /** By default they run as {@code guest}, which imported definitions often contain. */
-    private void refuseAnonymousClients(List<String> plugins) {
+    private void refuseAnonymousClients() {
         if (isAtLeast(ANONYMOUS_LOGIN_USER)) {
             lines.put("anonymous_login_user", "none");
         }
-        if (PluginProtocol.of(plugins).contains(PluginProtocol.MQTT)) {
+        if (PluginProtocol.of(settings).contains(PluginProtocol.MQTT)) {
             lines.put("mqtt.allow_anonymous", "false");
         }
     }
 
-    private void listener(String protocol, boolean isPlainToo, int port) {
+    private void listener(String plaintextKey, String tlsPortKey, boolean isPlainToo, int port) {
         if (!isPlainToo) {
-            lines.put(protocol + "listeners.tcp", "none");
+            lines.put(plaintextKey, "none");
         }
-        lines.put(protocol + "listeners.ssl.default", Integer.toString(port));
+        lines.put(tlsPortKey, Integer.toString(port));
     }
 
     private static long available(long limit) {
         return limit - Math.min(limit / 5, 2 * GIBI);
     }
 
+    /** Returns the memory that relative limits refer to. */
+    static MemoryUse totalMemory(Settings settings) {
+        return new MemoryUse("vm_memory_high_watermark", available(MemoryUse.limit(settings)))
+                .orConfigured(
+                        settings.options().sorted(RabbitMqStack.CONFIG).get("total_memory_available_override_value"),
+                        1,
+                        DECIMAL_UNITS);
+    }
+
     /** Returns the memory that a node uses before it blocks publishers. */
     static MemoryUse watermark(Settings settings) {
         Map<String, String> config = settings.options().sorted(RabbitMqStack.CONFIG);
-        String decimalUnits = "[kmgt]b";
-        MemoryUse total = new MemoryUse("vm_memory_high_watermark", available(MemoryUse.limit(settings)))
-                .orConfigured(config.get("total_memory_available_override_value"), 1, decimalUnits);
-        return total.orConfigured(config.getOrDefault(total.what() + ".relative", "0.6"), total.bytes(), decimalUnits)
-                .orConfigured(config.get(total.what() + ".absolute"), 1, decimalUnits);
+        MemoryUse total = totalMemory(settings);
+        return total.orConfigured(config.getOrDefault(total.what() + ".relative", "0.6"), total.bytes(), DECIMAL_UNITS)
+                .orConfigured(config.get(total.what() + ".absolute"), 1, DECIMAL_UNITS);
     }
 }

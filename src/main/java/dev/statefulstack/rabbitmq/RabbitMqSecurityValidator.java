@@ -22,7 +22,7 @@ final class RabbitMqSecurityValidator extends ChecksBase {
         Options options = settings.options();
         refuseInSecureStack(options.setting(RabbitMqStack.ALSO_WITHOUT_TLS), "opens ports without TLS");
         for (Setting<String> plugin : options.given(RabbitMqStack.PLUGIN)) {
-            if (plugin.get().matches("rabbitmq_web_(mqtt|stomp)(_examples)?")) {
+            if (plugin.get().matches("rabbitmq_web_(mqtt|stomp)_examples")) {
                 refuseInSecureStack(plugin, "opens a port without TLS");
             }
         }
@@ -44,7 +44,7 @@ final class RabbitMqSecurityValidator extends ChecksBase {
     private void line(Setting<KeyValue> line) {
         String key = line.get().key();
         boolean isOff = line.get().value().strip().matches("none|false");
-        if (key.matches("(mqtt|stomp|stream)\\.listeners\\.tcp.*") && !isOff) {
+        if (key.matches("(mqtt|stomp|stream)\\.listeners\\.tcp.*|web_(mqtt|stomp)\\.(port|tcp\\..*)") && !isOff) {
             refuseInSecureStack(line, "opens a port without TLS");
         } else if (key.matches("anonymous_login_user|mqtt\\.allow_anonymous|(stomp|amqp1_0)\\.default_user")
                 && !isOff) {

@@ -30,9 +30,11 @@ import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.TlsMode;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.BackupGap;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -209,6 +211,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         return loadBalancer(host, ranges);
     }
 
+    /** Exposes the stack through a load balancer with annotations, a class, or a choice of ports. */
+    public RabbitMqStack external(LoadBalancer balancer) {
+        return loadBalancer(balancer);
+    }
+
     /** Undoes {@link #external}. */
     public RabbitMqStack withoutExternal() {
         return withoutLoadBalancer();
@@ -222,7 +229,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     /**
      * Enables a plugin that the image includes, such as {@code rabbitmq_shovel}. The management and Prometheus plugins are
      * always enabled. For {@code rabbitmq_mqtt}, {@code rabbitmq_stomp} and {@code rabbitmq_stream}, the stack also exposes
-     * the client ports.
+     * the client ports, and a secure stack does so for {@code rabbitmq_web_mqtt} and {@code rabbitmq_web_stomp}.
      */
     public RabbitMqStack plugin(String name) {
         return put(PLUGIN, name, name);
@@ -263,6 +270,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     public List<String> certificateNames() {
         return super.certificateNames();
+    }
+
+    @Override
+    protected ConfigContract configContract(Settings settings) {
+        return RabbitMqContract.of(settings);
     }
 
     @Override
@@ -377,7 +389,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         Map<String, ClientNeeds.User> users = security.users(null);
         users.putAll(ClientNeeds.only(options.get(ADMIN), hasDefinitions ? null : security.adminPassword()));
         return ClientNeeds.of(
-                isManagement ? tls == null ? "http" : "https" : port.name(),
+                isManagement ? tls == null ? "http" : "https" : port.name().startsWith("web-") ? "wss" : port.name(),
                 tls,
                 users,
                 hasDefinitions
@@ -459,9 +471,9 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         }
         TlsMode clientTls = RabbitMqSecurityMode.of(settings.security()).clientTls();
         boolean isPlain = servesPlaintext(settings);
-        for (PluginProtocol protocol : PluginProtocol.of(options.values(PLUGIN))) {
-            node = isPlain ? node.port(protocol.id(), protocol.plain) : node;
-            node = tls == null ? node : node.port(protocol.id() + "s", protocol.encrypted);
+        for (PluginProtocol protocol : PluginProtocol.of(settings)) {
+            node = isPlain ? node.port(protocol.portName(), protocol.plain) : node;
+            node = tls == null ? node : node.port(protocol.portName() + "s", protocol.encrypted);
         }
         if (tls != null) {
             node = node.secretFolder(TLS_FOLDER, tls);

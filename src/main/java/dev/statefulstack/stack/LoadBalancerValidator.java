@@ -3,16 +3,19 @@ package dev.statefulstack.stack;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.IpAddresses;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.SecureState;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
 
 /** Checks the arguments of {@code external}. */
 final class LoadBalancerValidator extends ChecksBase {
     private static final Rule ILLEGAL = Rule.fatal(
-            "external-illegal",
-            "the certificate needs a DNS name, and the Service and the NetworkPolicy need address ranges",
-            "statefulstack");
+            "external-illegal", "the certificate, the Service or the NetworkPolicy would be invalid", "statefulstack");
     private static final Rule OPEN = Rule.fatal(
             "external-not-secure",
             "outside the Kubernetes cluster, every connection needs TLS and authentication",
@@ -20,6 +23,16 @@ final class LoadBalancerValidator extends ChecksBase {
     private static final Rule EVERYBODY = Rule.warning(
             "external-admits-all", "any host and any pod can reach the server, and try passwords", "statefulstack");
 
+    private static final Rule FAMILY = Rule.warning(
+            "external-range-of-other-family",
+            "the range admits no client, and some clouds then fail to create the load balancer",
+            "statefulstack");
+    private static final Rule UNFIT = Rule.warning(
+            "external-annotation-unfit",
+            "the load balancer must pass TCP through unchanged, with the client's address",
+            "kubernetes-sigs/aws-load-balancer-controller docs/guide/service/annotations.md");
+
+    private static final String AWS = "service.beta.kubernetes.io/aws-load-balancer-";
     private static final String EXAMPLE = "write a range such as \"203.0.113.0/24\" or \"2001:db8::/32\"";
 
     private LoadBalancerValidator(Settings settings, Report report) {
@@ -27,9 +40,34 @@ final class LoadBalancerValidator extends ChecksBase {
     }
 
     static void check(Settings settings, Report report) {
-        Setting<LoadBalancer> call = settings.options().setting(LoadBalancer.OPTION);
-        if (call != null && call.value() != null) {
+        List<Setting<LoadBalancer>> calls = LoadBalancerPlanner.calls(settings);
+        for (Setting<LoadBalancer> call : calls) {
             new LoadBalancerValidator(settings, report).check(call);
+        }
+        if (calls.size() == 2 && calls.get(0).get().host.equals(calls.get(1).get().host)) {
+            report.add(settings.finding(
+                    ILLEGAL,
+                    calls.get(1),
+                    "both load balancers have the same host, but each gets its own address",
+                    "use another DNS name for the pooler"));
+        }
+    }
+
+    /** Checks the names of ports, which only the plan has. */
+    static void check(Settings settings, Plan plan, Report report) {
+        for (Setting<LoadBalancer> call : LoadBalancerPlanner.calls(settings)) {
+            List<String> known = LoadBalancerPlanner.target(call, plan, settings).ports().stream()
+                    .map(Port::name)
+                    .toList();
+            for (String name : call.get().ports) {
+                if (!known.contains(name)) {
+                    report.add(settings.finding(
+                            ILLEGAL,
+                            call,
+                            "the Service has no port '" + name + "'",
+                            "name some of " + String.join(", ", known)));
+                }
+            }
         }
     }
 
@@ -41,7 +79,7 @@ final class LoadBalancerValidator extends ChecksBase {
                     "the stack is not secure",
                     "call .secure() on the stack or its environment. A running cluster first goes through the phases without this call");
         }
-        String host = call.get().host();
+        String host = call.get().host;
         if (!Names.isSubdomain(host) || host.matches("[0-9.]+")) {
             add(
                     ILLEGAL,
@@ -49,10 +87,50 @@ final class LoadBalancerValidator extends ChecksBase {
                     "'" + host + "' is not a DNS name",
                     "first write the name that clients connect to, in lower case and without a port, such as \"db.example.com\"");
         }
-        if (call.get().ranges().isEmpty()) {
+        if (call.get().ranges.isEmpty()) {
             add(ILLEGAL, call, "no client address is admitted", "after the host name, " + EXAMPLE);
         }
-        call.get().ranges().forEach(range -> range(call, range));
+        call.get().ranges.forEach(range -> range(call, range));
+        String className = call.get().className;
+        if (className != null && !Names.isQualifiedName(className)) {
+            add(
+                    ILLEGAL,
+                    call,
+                    "'" + className + "' is not a load balancer class",
+                    "write a name such as \"service.k8s.aws/nlb\"");
+        }
+        annotations(call, call.get().annotationsByKey());
+    }
+
+    private void annotations(Setting<?> call, Map<String, String> annotations) {
+        annotations.forEach((key, value) -> {
+            if (!Names.isAnnotationKey(key) || !Names.isUnicode(value)) {
+                add(
+                        ILLEGAL,
+                        call,
+                        "the annotation '" + key + "' has no valid key and value",
+                        "pass a key such as example.com/team, and a string");
+            } else if (key.equals(Labels.EXTERNAL_HOST)) {
+                add(ILLEGAL, call, "the stack sets " + key + " to the host", "remove the annotation");
+            } else if (key.equals(AWS + "ssl-cert") || key.equals(AWS + "proxy-protocol")) {
+                add(
+                        UNFIT,
+                        call,
+                        "with " + key + ", the server does not get the client's TLS handshake",
+                        "remove the annotation");
+            }
+        });
+        boolean hasIpTargets =
+                "ip".equals(annotations.get(AWS + "nlb-target-type")) || "nlb-ip".equals(annotations.get(AWS + "type"));
+        String attributes = annotations.getOrDefault(AWS + "target-group-attributes", "");
+        String preserve = "preserve_client_ip.enabled=";
+        if (hasIpTargets ? !attributes.contains(preserve + "true") : attributes.contains(preserve + "false")) {
+            add(
+                    UNFIT,
+                    call,
+                    "the pods see the load balancer's address, which the NetworkPolicy admits only if a range contains it",
+                    "add .annotation(\"" + AWS + "target-group-attributes\", \"" + preserve + "true\")");
+        }
     }
 
     private void range(Setting<?> call, String range) {
@@ -75,6 +153,13 @@ final class LoadBalancerValidator extends ChecksBase {
                     "write \"" + parts[0] + "/" + bits + "\", or the first address of the network");
         } else if (parts[1].equals("0")) {
             add(EVERYBODY, call, range + " admits every address", "name the ranges of your clients");
+        }
+        if (address != null && bits == 128 && !settings.hasIpv6()) {
+            add(
+                    FAMILY,
+                    call,
+                    range + " is an IPv6 range, and the stack has only IPv4",
+                    "remove the range, or call .ipv6() if the cluster has IPv6");
         }
     }
 }

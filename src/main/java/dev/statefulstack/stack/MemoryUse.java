@@ -4,10 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.JvmSizes;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Quantities;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,17 +43,6 @@ public record MemoryUse(String what, long bytes) {
      * @param decimalUnits matches the lower-case units that are powers of 1000 for this server
      */
     public MemoryUse orConfigured(@Nullable String size, long plainUnit, String decimalUnits) {
-        if (size == null) {
-            return this;
-        }
-        Matcher parts = Pattern.compile("(\\d+(?:\\.\\d+)?) *(([kmgt]?)i?b?)")
-                .matcher(size.strip().toLowerCase(Locale.ROOT));
-        if (!parts.matches()) {
-            return new MemoryUse(what, 0);
-        }
-        double unit = parts.group(2).isEmpty()
-                ? (double) plainUnit
-                : Math.pow(parts.group(2).matches(decimalUnits) ? 1000 : 1024, " kmgt".indexOf(parts.group(3)));
-        return new MemoryUse(what, (long) (Double.parseDouble(parts.group(1)) * unit));
+        return size == null ? this : new MemoryUse(what, ServerSizes.bytes(size, plainUnit, decimalUnits));
     }
 }

@@ -58,6 +58,8 @@ record Pipeline(
         }
         ReleaseValidator.check(stack, settings, plan, report);
         IssuerValidator.check(settings, plan, report);
+        LoadBalancerValidator.check(settings, plan, report);
+        ConfigContractValidator.check(stack, settings, report);
         SecurityValidator.check(stack, settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);
         Edits edits = new Edits(settings, report);

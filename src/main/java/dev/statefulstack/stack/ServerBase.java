@@ -67,6 +67,9 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
     /** Returns what the system requires of its certificates. */
     protected abstract Encryption encryption(Settings settings);
 
+    /** Returns what the stack needs from the values of {@code config}. Called only with valid options. */
+    protected abstract ConfigContract configContract(Settings settings);
+
     /** Returns whether clients must authenticate on every port that serves data. Default: only in a secure stack. */
     protected boolean authenticates(Settings settings) {
         return settings.security().hasSecureCredentials();
@@ -107,7 +110,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
         return List.of();
     }
 
-    /** Returns whether the {@linkplain #loadBalancer load balancer} has this client port. */
+    /** Returns whether the {@linkplain #loadBalancer load balancer} has this client port by default. */
     protected boolean isExposed(Port port) {
         return true;
     }
@@ -172,9 +175,8 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
     final List<String> namesForClients(Settings settings) {
         List<String> names = new ArrayList<>(encryption(settings).names());
         names.addAll(proxyNames(settings));
-        LoadBalancer balancer = settings.options().find(LoadBalancer.OPTION);
-        if (balancer != null) {
-            names.add(balancer.host());
+        for (Setting<LoadBalancer> call : LoadBalancerPlanner.calls(settings)) {
+            names.add(call.get().host);
         }
         return List.copyOf(names);
     }
@@ -186,8 +188,21 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
         arguments.addAll(ranges == null ? Collections.singletonList(null) : Arrays.asList(ranges));
         return record(
                 LoadBalancer.OPTION,
-                arguments.contains(null) ? null : new LoadBalancer(host, List.of(ranges)),
+                arguments.contains(null) ? null : LoadBalancer.of(host, ranges),
                 arguments.toArray());
+    }
+
+    protected final S loadBalancer(LoadBalancer balancer) {
+        return set(LoadBalancer.OPTION, balancer);
+    }
+
+    /** Records {@code externalPooler} for a system that has the Service {@code <name>-pooler}. */
+    protected final S poolerLoadBalancer(LoadBalancer balancer) {
+        return set(LoadBalancer.OF_POOLER, balancer);
+    }
+
+    protected final S withoutPoolerLoadBalancer() {
+        return unset(LoadBalancer.OF_POOLER);
     }
 
     /** Undoes {@link #loadBalancer}. */

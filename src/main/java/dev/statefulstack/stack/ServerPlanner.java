@@ -27,7 +27,7 @@ final class ServerPlanner {
     private ServerPlanner() {}
 
     static Plan complete(ServerBase<?> stack, Plan plan, Settings settings) {
-        Plan encrypted = withCertificates(LoadBalancer.addTo(plan, stack, settings), stack, settings);
+        Plan encrypted = withCertificates(LoadBalancerPlanner.addTo(plan, stack, settings), stack, settings);
         DesiredState state = stack.desiredState(settings, plan);
         return BackupPlanner.addTo(
                 state == null ? encrypted : withJobs(encrypted, state, stack, settings), stack, settings);

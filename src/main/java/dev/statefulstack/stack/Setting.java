@@ -75,6 +75,11 @@ public final class Setting<T> {
         return option == alias;
     }
 
+    /** Returns whether the call is a system's {@code config(key, value)}. */
+    boolean isConfig() {
+        return option.method().equals("config");
+    }
+
     /** Returns whether the user set it; false for a default. */
     boolean isExplicit() {
         return explicit;
@@ -186,9 +191,7 @@ public final class Setting<T> {
 
     /** Returns whether the arguments are a name and a literal value, rather than a Secret name and a key. */
     private boolean isNamed() {
-        return (option == CommonOptions.ENV
-                        || value instanceof KeyValue
-                        || option.method().equals("config"))
+        return (option == CommonOptions.ENV || value instanceof KeyValue || isConfig())
                 && arguments.size() == 2
                 && arguments.get(0) instanceof String
                 && arguments.get(1) instanceof String;

@@ -401,4 +401,8 @@ public final class Settings {
     public boolean isExternal() {
         return options.find(LoadBalancer.OPTION) != null;
     }
+
+    public @Nullable Setting<?> externalPoolerSetting() {
+        return options.setting(LoadBalancer.OF_POOLER);
+    }
 }

@@ -184,7 +184,7 @@ final class ValkeyFiles {
                                             ValkeyUsers.sparePassword(settings.security())));
             words.addAll(List.of("sh", path("check-logins.sh"), "sh", path(USERS)));
         }
-        if (mode.rotatesLive() && !readsNewCertificates) {
+        if (reloadsByScript()) {
             complete = complete.file(
                     path(RELOAD),
                     Template.load("valkey/" + RELOAD)
@@ -193,6 +193,11 @@ final class ValkeyFiles {
         }
         words.addAll(List.of(command));
         return complete.command(words.toArray(String[]::new));
+    }
+
+    /** Returns whether {@link #RELOAD} runs. */
+    boolean reloadsByScript() {
+        return mode.rotatesLive() && !readsNewCertificates;
     }
 
     String gate() {

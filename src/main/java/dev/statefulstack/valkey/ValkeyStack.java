@@ -32,6 +32,7 @@ import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.BackupGap;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
@@ -200,6 +201,11 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     }
 
     /** Replicas use the clients' port, and authenticate with the administrator's password, so members have no certificate of their own. */
+    @Override
+    protected ConfigContract configContract(Settings settings) {
+        return ValkeyContract.of(settings, files(settings));
+    }
+
     @Override
     protected Encryption encryption(Settings settings) {
         // Servers use the same certificate as TLS servers and as TLS clients.

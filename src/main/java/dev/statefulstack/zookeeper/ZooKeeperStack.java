@@ -25,6 +25,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Storage;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.MemoryUse;
@@ -209,6 +210,11 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
                 "echo srvr | timeout 5 nc localhost " + tls.probePort() + " | grep -q Mode:",
                 true);
         return gate.applyTo(members).withCertificates(tls.userCertificates());
+    }
+
+    @Override
+    protected ConfigContract configContract(Settings settings) {
+        return ZooKeeperContract.of(settings);
     }
 
     @Override

@@ -139,6 +139,13 @@ class KafkaTopicsTest {
     }
 
     @Test
+    void planReportsANewNameThatCollidesWithTheKeptTopic() {
+        KafkaStack old = ORDERS.topic("orders.paid", 1);
+        assertThat(change(old, ORDERS.topic("orders_paid", 1)).text()).contains("kafka-topic-collides");
+        assertThat(change(old, ORDERS.topic("orders-paid", 1)).text()).doesNotContain("kafka-topic-collides");
+    }
+
+    @Test
     void planJudgesPartitionsAndFactors() {
         assertThat(verdicts(ORDERS, OPEN.topic("orders", 6)))
                 .containsExactly("ignored: fewer partitions: orders 12 -> 6");

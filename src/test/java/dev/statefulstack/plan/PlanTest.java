@@ -34,7 +34,7 @@ class PlanTest {
     @Test
     void anExternalServiceNeedsItsExposure() {
         ServicePlan.ExternalExposure outside =
-                new ServicePlan.ExternalExposure("zk-0", 31090, false, new TreeMap<>(), List.of(), null);
+                new ServicePlan.ExternalExposure("zk-0", 31090, false, new TreeMap<>(), null, List.of(), null);
         assertThat(ServicePlan.external("zk-0", PodRole.ALL, PORTS.get(0), outside)
                         .external())
                 .isEqualTo(outside);

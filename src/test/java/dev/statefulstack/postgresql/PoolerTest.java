@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
+import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.Manifests;
 import java.util.List;
 import java.util.Map;
@@ -65,5 +66,44 @@ class PoolerTest {
                         .manifests()
                         .files()
                         .get("db-pooler.deployment.yaml"));
+    }
+
+    @Test
+    void thePoolsCountWithTheirReservesAndLimits() {
+        PostgreSqlStack unlimited = DB.pooler().poolerConfig("default_pool_size", "0");
+
+        assertThat(warnings(unlimited, ORDERS)).singleElement().asString().contains("no limit");
+        assertThat(warnings(unlimited.poolerConfig("max_user_connections", "20"), ORDERS))
+                .isEmpty();
+        assertThat(warnings(DB.pooler().poolerConfig("reserve_pool_size", "100"), ORDERS))
+                .singleElement()
+                .asString()
+                .contains("220 connections");
+        assertThat(warnings(
+                        DB.pooler().poolerConfig("default_pool_size", "100").poolerConfig("max_db_connections", "20"),
+                        ORDERS))
+                .isEmpty();
+        assertThat(warnings(DB.pooler(10), ORDERS)).hasSize(1);
+    }
+
+    @Test
+    void valuesAreReadAsPgBouncerReadsThem() {
+        assertThat(DB.pooler()
+                        .poolerConfig("query_wait_timeout", "120.0")
+                        .poolerConfig("pool_mode", "Session")
+                        .yaml())
+                .contains("query_wait_timeout = 120.0", "pool_mode = Session");
+    }
+
+    @Test
+    void thePoolerHasItsOwnSize() {
+        PostgreSqlStack sized = DB.pooler(3).poolerCpu("300m", "900m").poolerMemory("100Mi", "700Mi");
+
+        assertThat(sized.manifests().files().get("db-pooler.deployment.yaml"))
+                .contains("replicas: 3")
+                .containsPattern("requests:\\s+cpu: \"?300m\"?\\s+memory: \"?100Mi")
+                .containsPattern("limits:\\s+cpu: \"?900m\"?\\s+memory: \"?700Mi");
+        assertThat(Environment.only(sized).development().yaml())
+                .isEqualTo(Environment.only(DB.pooler()).development().yaml());
     }
 }

@@ -229,4 +229,16 @@ class PostgreSqlPlanTest {
         assertThat(plan(release.yaml().replace("postgresql:18.0.0", "postgresql-repmgr:17.6.0"), stack.yaml()))
                 .contains("members-version-refused");
     }
+
+    @Test
+    void onlyANewDatabaseGetsALocale() throws IOException {
+        for (PostgreSqlStack declared :
+                List.of(SHOP.login("chat"), SHOP.database("chat", "chat", "chat", "password"))) {
+            String localized = declared.locale("chat", "C").yaml();
+            assertThat(plan(declared.yaml(), localized))
+                    .contains("postgres-locale-not-changed")
+                    .doesNotContain("DROP DATABASE");
+            assertThat(plan(SHOP.yaml(), localized)).doesNotContain("postgres-locale-not-changed");
+        }
+    }
 }

@@ -34,7 +34,8 @@ class RabbitMqSecurityTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 Arguments.of(SECURE.alsoWithoutTls(), "opens ports without TLS"),
-                Arguments.of(SECURE.plugin("rabbitmq_web_mqtt"), "opens a port without TLS"),
+                Arguments.of(SECURE.config("web_stomp.tcp.port", "15674"), "opens a port without TLS"),
+                Arguments.of(SECURE.plugin("rabbitmq_web_mqtt_examples"), "opens a port without TLS"),
                 Arguments.of(SECURE.config("stream.listeners.tcp.1", "5552"), "opens a port without TLS"),
                 Arguments.of(SECURE.config("mqtt.allow_anonymous", "true"), "without a password"),
                 Arguments.of(SECURE.config("anonymous_login_user", "admin"), "without a password"),

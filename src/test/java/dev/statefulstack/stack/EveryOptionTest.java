@@ -52,6 +52,8 @@ class EveryOptionTest {
             Map.entry("definitionsBackup", "withoutBackup"),
             Map.entry("controller(Size|Nodes|StorageClass)", "withoutDedicatedControllers"),
             Map.entry("externalPort", "withoutExternal"),
+            Map.entry("pooler(Cpu|Memory)", "withoutPooler"),
+            Map.entry("icuLocale", "withoutLocale"),
             Map.entry("master(Memory|Cpu|Storage|Nodes)", "withoutDedicatedMasters"),
             Map.entry("rack|laterRack", "withoutRacks"),
             Map.entry("beforeStartWith", "withoutBeforeStart"),
@@ -186,7 +188,8 @@ class EveryOptionTest {
                         "Environment.editPods",
                         "Environment.nodeSelectorIn",
                         "NodePool.nodeSelectorIn",
-                        "DataCenter.racks");
+                        "DataCenter.racks",
+                        "LoadBalancer.ports");
     }
 
     @ParameterizedTest
@@ -283,6 +286,7 @@ class EveryOptionTest {
                     case "Prometheus" -> Prometheus.operator().scrapedFrom(word);
                     case "KafkaMetrics" ->
                         KafkaMetrics.agent("agent:1", "/agent.jar").scrapedFrom(word);
+                    case "LoadBalancer" -> LoadBalancer.of(word, word);
                     case "ExternalAccess" ->
                         ExternalAccess.loadBalancers("kafka-{id}.example.com").annotation(word, word);
                     default -> throw new AssertionError("add a sample of " + type);

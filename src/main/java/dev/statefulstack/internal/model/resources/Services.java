@@ -109,6 +109,7 @@ final class Services {
         } else {
             spec.setType("ClusterIP");
         }
+        spec.setLoadBalancerClass(outside.loadBalancerClass());
         spec.setLoadBalancerSourceRanges(new ArrayList<>(outside.sourceRanges()));
         if (outside.member() != null) {
             // The StatefulSet controller puts each pod's own name into this label.

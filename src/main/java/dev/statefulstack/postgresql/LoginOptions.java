@@ -1,0 +1,34 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.stack.Option;
+import dev.statefulstack.stack.Options;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The attributes and connection limits of logins. */
+final class LoginOptions {
+    static final Option<Attribute> ATTRIBUTE = Option.of("loginAttribute");
+    static final Option<Limit> LIMIT = Option.of("connectionLimit");
+
+    record Attribute(String login, RoleAttribute attribute) {}
+
+    record Limit(String login, int connections) {}
+
+    private LoginOptions() {}
+
+    /** Returns the login's values for the Job, by their keyword in {@code ALTER ROLE}. */
+    static Map<String, Object> of(Options options, String login) {
+        Map<String, Object> values = new TreeMap<>();
+        for (Attribute each : options.values(ATTRIBUTE)) {
+            if (each.login.equals(login)) {
+                values.put(each.attribute.name(), true);
+            }
+        }
+        for (Limit each : options.values(LIMIT)) {
+            if (each.login.equals(login)) {
+                values.put("CONNECTION LIMIT", each.connections);
+            }
+        }
+        return values;
+    }
+}
