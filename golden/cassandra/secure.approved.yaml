@@ -1676,6 +1676,7 @@ spec:
             runAsUser: 999
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 50 * * * *
 ---
 apiVersion: policy/v1

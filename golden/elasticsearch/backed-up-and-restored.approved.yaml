@@ -1882,6 +1882,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 38 * * * *
 ---
 apiVersion: batch/v1

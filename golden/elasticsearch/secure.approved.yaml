@@ -1048,6 +1048,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 23 * * * *
 ---
 apiVersion: policy/v1

@@ -810,6 +810,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 14 * * * *
 ---
 apiVersion: policy/v1

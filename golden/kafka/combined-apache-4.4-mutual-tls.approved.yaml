@@ -791,6 +791,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 17 3 * * *
 ---
 apiVersion: policy/v1

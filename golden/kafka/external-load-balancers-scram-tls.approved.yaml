@@ -1003,6 +1003,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 17 3 * * *
 ---
 apiVersion: policy/v1

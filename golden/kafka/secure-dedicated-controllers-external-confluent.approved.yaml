@@ -1592,6 +1592,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 17 3 * * *
 ---
 apiVersion: batch/v1
@@ -1794,6 +1795,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 8 * * * *
 ---
 apiVersion: policy/v1

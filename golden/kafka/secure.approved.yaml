@@ -1507,6 +1507,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 17 3 * * *
 ---
 apiVersion: batch/v1
@@ -1733,6 +1734,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 8 * * * *
 ---
 apiVersion: policy/v1

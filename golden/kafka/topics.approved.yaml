@@ -1191,6 +1191,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 8 * * * *
 ---
 apiVersion: policy/v1

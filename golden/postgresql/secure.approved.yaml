@@ -1744,6 +1744,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 40 * * * *
 ---
 apiVersion: policy/v1

@@ -1160,6 +1160,7 @@ spec:
             runAsUser: 999
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 13 * * * *
 ---
 apiVersion: policy/v1

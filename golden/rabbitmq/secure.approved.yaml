@@ -1301,6 +1301,7 @@ spec:
             runAsUser: 999
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 40 * * * *
 ---
 apiVersion: policy/v1

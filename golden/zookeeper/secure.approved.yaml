@@ -959,6 +959,7 @@ spec:
             runAsUser: 1000
             seccompProfile:
               type: RuntimeDefault
+      activeDeadlineSeconds: 82800
   schedule: 50 * * * *
 ---
 apiVersion: policy/v1

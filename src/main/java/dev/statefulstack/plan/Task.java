@@ -44,7 +44,7 @@ public record Task(
             List<Port> reaches,
             @Nullable String schedule,
             boolean isBackup) {
-        this(purpose, container, storage, reaches, schedule, isBackup, isBackup ? SCHEDULED_SECONDS : null);
+        this(purpose, container, storage, reaches, schedule, isBackup, schedule == null ? null : SCHEDULED_SECONDS);
     }
 
     public Task(String purpose, Container container, Storage storage, List<Port> reaches, @Nullable String schedule) {

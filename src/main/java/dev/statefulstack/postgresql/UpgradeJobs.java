@@ -3,6 +3,7 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -17,6 +18,7 @@ import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The Jobs that run {@code templates/postgresql/upgrade.py}. They are made from the members' pod template, so they have its user, nodes,
@@ -54,16 +56,11 @@ record UpgradeJobs(Server old, Server now) {
         List<Node> volumes = new ArrayList<>(set.volumes());
         volumes.add(tree("name", volume(), volumeKind, volumeSource));
         volumes.add(tree("name", "upgrade", "emptyDir", Json.object()));
-        MapNode pod = map(set.template(), "spec")
-                .withEntry("restartPolicy", ScalarNode.string("Never"))
-                .withEntry("automountServiceAccountToken", ScalarNode.bool(false))
-                .with("topologySpreadConstraints", null)
+        MapNode pod = DerivedPods.spec(set)
                 .withEntry("initContainers", new ListNode(List.of(container("copy", old))))
                 .with("containers", new ListNode(List.of(container(command, now))))
                 .withEntry("volumes", new ListNode(volumes));
-        if (pod.get("affinity") instanceof MapNode affinity) {
-            pod = pod.with("affinity", affinity.with("podAntiAffinity", null));
-        }
+
         // The NetworkPolicies admit the pod, but without the scope it is no member for Patroni or the Services.
         MapNode metadata = map(set.template(), "metadata");
         MapNode template = set.template()
@@ -100,17 +97,15 @@ record UpgradeJobs(Server old, Server now) {
         // With the member's requests, the rehearsal might find no node.
         MapNode resources = tree("requests", Json.object("cpu", "50m", "memory", "128Mi"))
                 .withEntry("limits", Nodes.find(member, "resources", "limits"));
-        return tree(
-                        "name",
-                        command,
-                        "image",
-                        version.text("image"),
+        return DerivedPods.container(member)
+                .withEntry("name", ScalarNode.string(command))
+                .withEntry("image", ScalarNode.string(version.text("image")))
+                .withEntry(
                         "command",
-                        List.of("python3", "-u", "-c", script, command, String.join(",", hosts)))
-                .withEntry("env", member.get("env"))
+                        new ListNode(Stream.of("python3", "-u", "-c", script, command, String.join(",", hosts))
+                                .<Node>map(ScalarNode::string)
+                                .toList()))
                 .withEntry("resources", resources)
-                .withEntry("securityContext", member.get("securityContext"))
-                .withEntry("terminationMessagePolicy", member.get("terminationMessagePolicy"))
                 .withEntry("volumeMounts", new ListNode(mounts));
     }
 

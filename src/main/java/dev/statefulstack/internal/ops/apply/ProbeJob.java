@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -10,6 +11,7 @@ import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.ScalarNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,11 +73,10 @@ record ProbeJob(Workload workload, List<String> images, List<NewVolume> volumes)
 
     MapNode manifest() {
         Map<String, String> labels = new TreeMap<>(workload.podLabels());
-        labels.keySet()
-                .removeIf(key -> workload.selector().containsKey(key)
-                        || key.startsWith("app.kubernetes.io/")
-                        || key.startsWith(Labels.PREFIX));
-        MapNode template = tree("metadata", Json.object("labels", labels)).withEntry("spec", pod());
+        labels.keySet().removeIf(key -> workload.selector().containsKey(key) || Labels.isComputed(key));
+        MapNode template = EMPTY.withEntry(
+                        "metadata", tree("labels", labels).withEntry("annotations", DerivedPods.annotations(workload)))
+                .withEntry("spec", pod());
         return tree("apiVersion", "batch/v1", "kind", "Job", "metadata", Json.object("name", name()))
                 .withEntry(
                         "spec",
@@ -90,25 +91,9 @@ record ProbeJob(Workload workload, List<String> images, List<NewVolume> volumes)
     }
 
     private MapNode pod() {
-        MapNode pod = tree(
-                "restartPolicy",
-                "Never",
-                "automountServiceAccountToken",
-                false,
-                "enableServiceLinks",
-                false,
-                "terminationGracePeriodSeconds",
-                1);
-        for (String key : List.of(
-                "serviceAccountName",
-                "imagePullSecrets",
-                "nodeSelector",
-                "tolerations",
-                "runtimeClassName",
-                "schedulerName",
-                "securityContext")) {
-            pod = pod.withEntry(key, workload.pod(key));
-        }
+        MapNode pod = DerivedPods.spec(workload)
+                .withEntry("enableServiceLinks", ScalarNode.bool(false))
+                .withEntry("terminationGracePeriodSeconds", ScalarNode.integer(1));
         List<Node> claims = volumes.stream()
                 .<Node>map(volume -> tree("name", "volume-" + volumes.indexOf(volume))
                         .withEntry(
@@ -133,29 +118,27 @@ record ProbeJob(Workload workload, List<String> images, List<NewVolume> volumes)
 
     private Node container(String image) {
         MapNode original = workload.allContainers().get(images(workload).indexOf(image));
-        Object amounts = Json.object("cpu", "100m", "memory", "64Mi");
-        return tree(
-                        "name",
-                        containerName(image),
-                        "image",
-                        image,
-                        "command",
-                        List.of("true"),
-                        "resources",
-                        Json.object("requests", amounts, "limits", amounts),
-                        "securityContext",
-                        Json.object(
-                                "runAsNonRoot",
-                                true,
-                                "allowPrivilegeEscalation",
-                                false,
-                                "readOnlyRootFilesystem",
-                                true,
-                                "capabilities",
-                                Json.object("drop", List.of("ALL")),
-                                "seccompProfile",
-                                Json.object("type", "RuntimeDefault")))
-                .withEntry("imagePullPolicy", original.get("imagePullPolicy"));
+        MapNode amounts = tree("cpu", "100m", "memory", "64Mi")
+                .withEntry("ephemeral-storage", Nodes.find(original, "resources", "limits", "ephemeral-storage"));
+        MapNode security = original.get("securityContext") instanceof MapNode own
+                        && workload.document().isGenerated()
+                ? own
+                : tree(
+                        "runAsNonRoot",
+                        true,
+                        "allowPrivilegeEscalation",
+                        false,
+                        "readOnlyRootFilesystem",
+                        true,
+                        "capabilities",
+                        Json.object("drop", List.of("ALL")),
+                        "seccompProfile",
+                        Json.object("type", "RuntimeDefault"));
+        return DerivedPods.standaloneContainer(original)
+                .withEntry("name", ScalarNode.string(containerName(image)))
+                .withEntry("command", new ListNode(List.of(ScalarNode.string("true"))))
+                .withEntry("resources", EMPTY.withEntry("requests", amounts).withEntry("limits", amounts))
+                .withEntry("securityContext", security);
     }
 
     private static MapNode tree(Object... keysAndValues) {

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.backups;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -22,10 +23,6 @@ import org.jspecify.annotations.Nullable;
 record ListJob(MapNode job, MapNode scripts) {
     /** In case the command is killed before it deletes the Job, which owns the ConfigMap. */
     private static final int SECONDS = 600;
-
-    /** The fields that the Job takes from the reader's container. */
-    private static final List<String> KEPT =
-            List.of("name", "image", "imagePullPolicy", "securityContext", "terminationMessagePolicy");
 
     /** Where a stack backs up to, or what it is restored from. */
     enum Store {
@@ -73,7 +70,7 @@ record ListJob(MapNode job, MapNode scripts) {
      * @param name that of the Job and of its ConfigMap
      */
     static ListJob of(Workload reader, Store store, List<Document> documents, String name) {
-        MapNode pod = (MapNode) Objects.requireNonNull(reader.template().get("spec"));
+        MapNode pod = DerivedPods.spec(reader);
         MapNode scripts = Objects.requireNonNull(Nodes.named(reader.volumes(), BackupPaths.SCRIPTS_VOLUME));
         Document configMap = find(documents, "ConfigMap", reader.namespace(), Nodes.text(scripts, "configMap", "name"));
         if (configMap == null) {
@@ -89,9 +86,7 @@ record ListJob(MapNode job, MapNode scripts) {
                 mounts.stream().noneMatch(mount -> Nodes.text(mount, "name").equals(Nodes.text(volume, "name"))));
         volumes.set(volumes.indexOf(scripts), scripts.with("configMap", map("name", text(name))));
         MapNode resources = resources(original);
-        MapNode container = new MapNode(original.entries().stream()
-                        .filter(entry -> KEPT.contains(entry.key().text()))
-                        .toList())
+        MapNode container = DerivedPods.standaloneContainer(original)
                 .withEntry(
                         "command",
                         new ListNode(List.of(text(BackupPaths.BUSYBOX), text("sh"), text(BackupPaths.SCRIPT))))
@@ -103,14 +98,8 @@ record ListJob(MapNode job, MapNode scripts) {
                 .<Node>map(each -> each.with("resources", resources))
                 .toList();
         pod = pod.with("volumes", new ListNode(volumes))
-                .with("initContainers", new ListNode(copies))
-                .with("containers", new ListNode(List.of(container)))
-                .with("topologySpreadConstraints", null)
-                .with("automountServiceAccountToken", ScalarNode.bool(false))
-                .withEntry("restartPolicy", text("Never"));
-        if (reader.isStatefulSet() && pod.get("affinity") instanceof MapNode affinity) {
-            pod = pod.with("affinity", affinity.with("podAntiAffinity", null));
-        }
+                .withEntry("initContainers", new ListNode(copies))
+                .with("containers", new ListNode(List.of(container)));
         if (find(documents, "ServiceAccount", reader.namespace(), Nodes.text(pod, "serviceAccountName")) != null
                 && hasKeys(volumes)) {
             pod = pod.with("serviceAccountName", null);
@@ -135,12 +124,19 @@ record ListJob(MapNode job, MapNode scripts) {
         return volumes.stream().anyMatch(volume -> Nodes.text(volume, "name").endsWith("access-key-id"));
     }
 
-    /** Keeps a CPU limit, which a ResourceQuota may demand. */
+    /** Keeps the limits on CPU and disk, which a ResourceQuota may demand. */
     private static MapNode resources(MapNode container) {
         Node limit = Nodes.find(container, "resources", "limits", "cpu");
         Node request = limit == null ? text("100m") : Nodes.find(container, "resources", "requests", "cpu");
         MapNode memory = map("memory", text("256Mi"));
-        return map("requests", memory.withEntry("cpu", request), "limits", memory.withEntry("cpu", limit));
+        return map(
+                "requests",
+                memory.withEntry("cpu", request),
+                "limits",
+                memory.withEntry("cpu", limit)
+                        .withEntry(
+                                "ephemeral-storage",
+                                Nodes.find(container, "resources", "limits", "ephemeral-storage")));
     }
 
     /** No selector may take this pod for a member, and doctor must not take it for a backup of the stack. */
@@ -154,6 +150,8 @@ record ListJob(MapNode job, MapNode scripts) {
             labels = labels.with(key, null);
         }
         return map(
+                "annotations",
+                DerivedPods.annotations(reader),
                 "labels",
                 labels.with(Labels.MANAGED_BY, null)
                         .withEntry(Labels.NAME, text(reader.podLabels().get(Labels.NAME) + "-" + BackupPaths.RESTORE)));

@@ -98,7 +98,7 @@ class RestorePreviewTest {
                         "restore-ca");
         assertThat(YamlWriter.write(List.of(job.template())))
                 .contains("restartPolicy: Never", "- preview")
-                .doesNotContain("Probe", "env:", "serviceAccountName");
+                .doesNotContain("Probe", "valueFrom", "envFrom", "serviceAccountName");
         Workload.statefulSetsIn(documents(yaml))
                 .forEach(set -> assertThat(job.podLabels().entrySet())
                         .doesNotContainAnyElementsOf(set.selector().entrySet()));
