@@ -839,12 +839,15 @@
                 <include>dev/statefulstack/plan/Phase.java</include>
                 <include>dev/statefulstack/plan/Issuer.java</include>
                 <include>dev/statefulstack/plan/KubernetesVersion.java</include>
+                <include>dev/statefulstack/plan/NodePool.java</include>
                 <include>dev/statefulstack/plan/Peers.java</include>
                 <include>dev/statefulstack/plan/Port.java</include>
                 <include>dev/statefulstack/plan/Probe.java</include>
                 <include>dev/statefulstack/plan/Prometheus.java</include>
                 <include>dev/statefulstack/plan/SecretKeys.java</include>
                 <include>dev/statefulstack/plan/Toleration.java</include>
+                <include>dev/statefulstack/postgresql/RoleAttribute.java</include>
+                <include>dev/statefulstack/stack/LoadBalancer.java</include>
                 <include>dev/statefulstack/postgresql/PostgreSqlStack.java</include>
                 <include>dev/statefulstack/rabbitmq/RabbitMqStack.java</include>
                 <include>dev/statefulstack/script/Scripts.java</include>
