@@ -105,7 +105,7 @@ public final class Checklist {
             case CUSTOM_RESOURCE -> operator(value) + ", which installs the " + name + " CRD";
             case NODE_SETTING -> name + " of at least " + value + " on each node";
             case NODE_LABEL -> "nodes with the label " + selector(name, value);
-            case NODES -> "at least " + value + " nodes, one for each member";
+            case NODES -> "at least " + value + " nodes that each quorum or replica set of that size can run on";
             case QUOTA ->
                 "if the namespace " + requirement.namespace()
                         + " has a ResourceQuota: this room, which includes Jobs and restore tests" + INDENTED + value;
@@ -113,6 +113,7 @@ public final class Checklist {
             case STORAGE_CLASS -> name.isEmpty() ? "a default StorageClass" : "the StorageClass " + name;
             case PERSISTENT_VOLUMES -> "a PersistentVolume of " + value + " without a StorageClass for each pod";
             case PRIORITY_CLASS -> "the PriorityClass " + name;
+            case RUNTIME_CLASS -> "the RuntimeClass " + name;
             case CLUSTER_ISSUER -> "the ClusterIssuer " + name;
             case NAMESPACE -> "the namespace " + name;
             case ISSUER -> "the Issuer " + name;
@@ -161,6 +162,7 @@ public final class Checklist {
             case STORAGE_CLASS -> ("kubectl get storageclass " + name).strip();
             case PERSISTENT_VOLUMES -> "kubectl get persistentvolumes";
             case PRIORITY_CLASS -> "kubectl get priorityclass " + name;
+            case RUNTIME_CLASS -> "kubectl get runtimeclass " + name;
             case CLUSTER_ISSUER -> "kubectl get clusterissuer " + name;
             case NAMESPACE -> "kubectl create namespace " + name;
             case ISSUER -> inNamespace + " get issuer " + name;

@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.resources.Images;
 import dev.statefulstack.internal.model.resources.ModelWalker;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -15,8 +16,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -83,9 +86,11 @@ final class Edits {
                 continue;
             }
             MapNode before = walk(resource);
+            Map<String, String> computed = computedAnnotations(template);
             if (!run(template, setting.get(), setting)) {
                 return;
             }
+            keep(computed, template.getMetadata());
             MapNode after = walk(resource);
             if (after != null && !after.equals(before)) {
                 hasEffect = true;
@@ -101,6 +106,29 @@ final class Edits {
                     "the edit did not change any pod template",
                     "use setters, such as pod.getSpec().setRuntimeClassName(\"gvisor\")"));
         }
+    }
+
+    private static Map<String, String> computedAnnotations(PodTemplateSpec template) {
+        Map<String, String> computed = annotationsOf(template.getMetadata());
+        computed.keySet().removeIf(key -> key == null || !key.startsWith(Labels.PREFIX));
+        return computed;
+    }
+
+    /** Puts annotations back that {@code setAnnotations} has dropped. Without its checksum, a changed file might restart no pod. */
+    private static void keep(Map<String, String> computed, @Nullable ObjectMeta metadata) {
+        if (metadata != null) {
+            Map<String, String> all = annotationsOf(metadata);
+            if (!all.keySet().containsAll(computed.keySet())) {
+                computed.forEach(all::putIfAbsent);
+                metadata.setAnnotations(all);
+            }
+        }
+    }
+
+    private static Map<String, String> annotationsOf(@Nullable ObjectMeta metadata) {
+        return metadata == null || metadata.getAnnotations() == null
+                ? new HashMap<>()
+                : new HashMap<>(metadata.getAnnotations());
     }
 
     /** Applies the edits to a second instance of an object, without reporting their findings again. */

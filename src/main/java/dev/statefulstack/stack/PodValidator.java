@@ -7,7 +7,6 @@ import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Meshes;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -127,20 +126,32 @@ final class PodValidator extends ChecksBase {
     }
 
     private void checkProxy() {
-        for (Setting<Env> variable : settings.envSettings()) {
-            String name = variable.get().name();
-            if ((name.equalsIgnoreCase("HTTPS_PROXY") || name.equalsIgnoreCase("HTTP_PROXY"))
-                    && (settings.restore() != null
-                            || jobs.stream()
-                                    .anyMatch(job -> !BackupJobs.purpose(job).isEmpty()))) {
-                add(
-                        PROXY,
-                        variable,
-                        "backups and restores do not support an HTTP proxy",
-                        "allow direct egress to the store, add its host to NO_PROXY, and .allow(\"" + PROXY.id()
-                                + "\", reason)");
-                return;
-            }
+        if (settings.backupOrRestoreSetting() == null) {
+            return;
         }
+        List<Workload> backups =
+                jobs.stream().filter(job -> !BackupJobs.purpose(job).isEmpty()).toList();
+        Setting<?> call = settings.envSettings().stream()
+                .filter(variable -> isProxy(variable.get().name()))
+                .findFirst()
+                .orElse(null);
+        if (call == null
+                && backups.stream()
+                        .flatMap(job -> Nodes.all(job.template(), "spec.containers.env.name").stream())
+                        .anyMatch(name -> isProxy(Nodes.text(name)))) {
+            call = settings.options().setting(CommonOptions.EDIT_PODS);
+        }
+        if (call != null && (settings.restore() != null || !backups.isEmpty())) {
+            add(
+                    PROXY,
+                    call,
+                    "backups and restores do not support an HTTP proxy",
+                    "allow direct egress to the store, add its host to NO_PROXY, and .allow(\"" + PROXY.id()
+                            + "\", reason)");
+        }
+    }
+
+    private static boolean isProxy(String variable) {
+        return variable.equalsIgnoreCase("HTTPS_PROXY") || variable.equalsIgnoreCase("HTTP_PROXY");
     }
 }

@@ -49,6 +49,8 @@ public record Requirement(
         PERSISTENT_VOLUMES,
         /** A PriorityClass. */
         PRIORITY_CLASS,
+        /** A RuntimeClass. */
+        RUNTIME_CLASS,
         /** A cert-manager ClusterIssuer. */
         CLUSTER_ISSUER,
         /** A Namespace. */

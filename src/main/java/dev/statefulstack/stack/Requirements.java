@@ -195,6 +195,7 @@ final class Requirements {
             addNamed(document, Kind.SERVICE_ACCOUNT, "ServiceAccount", account);
         }
         addNamed(document, Kind.PRIORITY_CLASS, "PriorityClass", Nodes.text(template, "spec", "priorityClassName"));
+        addNamed(document, Kind.RUNTIME_CLASS, "RuntimeClass", Nodes.text(template, "spec", "runtimeClassName"));
         Nodes.strings(template, "spec", "nodeSelector").forEach((key, value) -> nodeLabel(document, key, value));
         for (MapNode spread : Nodes.maps(template, "spec", "topologySpreadConstraints")) {
             if (Nodes.text(spread, "whenUnsatisfiable").equals("DoNotSchedule")) {

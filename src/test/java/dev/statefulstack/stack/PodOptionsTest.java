@@ -17,11 +17,13 @@ import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.Toleration;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +88,14 @@ class PodOptionsTest {
                         "backup-ignores-proxy",
                         DB.backup(Backup.toS3("s3://backups", "s3-keys"))
                                 .env("https_proxy", "http://proxy.example.com")),
+                arguments(
+                        "backup-ignores-proxy",
+                        DB.backup(Backup.toS3("s3://backups", "s3-keys"))
+                                .editPods(pod -> pod.getSpec()
+                                        .getContainers()
+                                        .get(0)
+                                        .getEnv()
+                                        .add(new EnvVar("HTTPS_PROXY", "http://proxy.example.com", null)))),
                 arguments("cronjob-without-deadline", REPORT),
                 arguments("deadline-illegal", REPORT.deadline(0)),
                 arguments("application-option-unfit", WEB.deadline(60)));
@@ -217,5 +227,17 @@ class PodOptionsTest {
                         .findings())
                 .allMatch(finding -> finding.severity() == Severity.INFO);
         assertThat(REPORT.deadline(60).yaml()).contains("activeDeadlineSeconds: 60");
+    }
+
+    @Test
+    void anEditKeepsTheChecksumAndAddsItsRequirements() {
+        Manifests edited = DB.editPods(pod -> {
+                    pod.getMetadata().setAnnotations(Map.of("team", "a"));
+                    pod.getSpec().setRuntimeClassName("gvisor");
+                })
+                .manifests();
+
+        assertThat(edited.yaml()).containsPattern("config-checksum: \\S+\\s+team: a");
+        assertThat(edited.requirements().toString()).contains("kubectl get runtimeclass gvisor");
     }
 }

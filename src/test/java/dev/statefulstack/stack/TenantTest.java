@@ -58,7 +58,7 @@ class TenantTest {
 
     static Stream<Arguments> objects() {
         return Stream.of(
-                arguments(quota("limits.cpu: 99"), "quota-requires-resources: .*backup-agent.*defaultCpuLimit.*"),
+                arguments(quota("limits.cpu: 1"), "quota-requires-resources: .*backup-agent.*defaultCpuLimit.*"),
                 arguments(quota("limits.cpu: 99") + "\n---\n" + range("Container, max: {cpu: 2}"), ""),
                 arguments(quota("cpu: 3"), "quota-exceeded: the manifests use 3.03 of cpu.*"),
                 arguments(quota("count/services: 1"), "quota-exceeded: .*"),

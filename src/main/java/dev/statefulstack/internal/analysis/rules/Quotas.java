@@ -36,14 +36,16 @@ final class Quotas implements ManifestCheck {
                 List<Document> documents = all.documentsIn(quota.namespace());
                 QuotaNeeds needs = QuotaNeeds.of(documents);
                 Nodes.strings(quota.root(), "spec", "hard").forEach((key, hard) -> {
-                    checkContainers(quota, QuotaUsage.key(key), documents);
-                    checkAmount(quota, key, hard, needs);
+                    if (checkContainers(quota, QuotaUsage.key(key), documents)) {
+                        checkAmount(quota, key, hard, needs);
+                    }
                 });
             }
         }
     }
 
-    private static void checkContainers(Document quota, String key, List<Document> documents) {
+    /** Returns whether all containers set the value. Until then, its sum is unknown. */
+    private static boolean checkContainers(Document quota, String key, List<Document> documents) {
         List<MapNode> defaults = QuotaUsage.defaultsIn(documents);
         List<Workload> rejected = Workload.in(documents).stream()
                 .filter(each -> !QuotaUsage.lacking(key, each, defaults).isEmpty())
@@ -58,6 +60,7 @@ final class Quotas implements ManifestCheck {
                                     QuotaUsage.lacking(key, first, defaults).get(0)) + " of " + first.document(),
                     QuotaUsage.fixOfMissing(key, first));
         }
+        return rejected.isEmpty();
     }
 
     private static void checkAmount(Document quota, String key, String hard, QuotaNeeds needs) {
