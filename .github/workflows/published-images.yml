@@ -5,24 +5,36 @@ on:
   schedule:
     - cron: "17 3 * * 1"
   workflow_dispatch:
-    inputs:
-      release:
-        description: Also run the tests tagged release
-        type: boolean
-        default: false
 
 permissions:
   contents: read
 
 jobs:
+  tags:
+    name: default tags
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Pull every default image
+        run: src/release/pull.sh
+
   kind:
+    needs: tags
     name: ${{ matrix.system }}
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        system: [Cassandra, Elasticsearch, Etcd, Kafka, PostgreSql, RabbitMq, Valkey, ZooKeeper]
+        system: [cassandra, elasticsearch, etcd, kafka, postgresql, rabbitmq, valkey, zookeeper]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -49,11 +61,9 @@ jobs:
       - name: Test
         env:
           SYSTEM: ${{ matrix.system }}
-          LEFT_OUT: ${{ inputs.release && 'none' || 'release' }}
         run: |
           kind get kubeconfig --name statefulstack >"$RUNNER_TEMP/kubeconfig"
-          mvn --batch-mode -Pnodes test-compile surefire:test@nodes "-Dnodes.kubeconfig=$RUNNER_TEMP/kubeconfig" \
-            "-Dnodes.tests=${SYSTEM}NodesTest" "-Dleft.out=$LEFT_OUT"
+          src/nodes/published.sh "$SYSTEM" "$RUNNER_TEMP/kubeconfig"
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         if: failure()
         with:

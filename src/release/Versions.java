@@ -52,7 +52,7 @@ class Versions {
         System.exit(versions.problems.isEmpty() ? 0 : 1);
     }
 
-    /** The newest image of each supported series of each stack, and the images that monitoring adds. */
+    /** The newest image of each supported series of each stack, and the images that monitoring, backups and proxies add. */
     private static Set<String> images() throws IOException {
         Set<String> images = new TreeSet<>();
         for (Systems.Known system : Systems.WITH_STACKS) {
@@ -63,15 +63,19 @@ class Versions {
                         .forEach(series -> images.add(known.image().replace("%s", series.newest().toString())));
             }
         }
-        try (var files = Files.newDirectoryStream(Path.of("golden/monitoring"), "*.approved.yaml")) {
-            for (Path file : files) {
-                Pattern.compile("(?m)^[ -]*image: (\\S+)$")
-                        .matcher(Files.readString(file))
-                        .results()
-                        .map(image -> image.group(1))
-                        .filter(image -> !image.contains("example.com"))
-                        .forEach(images::add);
-            }
+        List<Path> files = new ArrayList<>(List.of(
+                Path.of("golden/etcd/backed-up-and-restored.approved.yaml"),
+                Path.of("golden/valkey/proxies.approved.yaml")));
+        try (var monitored = Files.newDirectoryStream(Path.of("golden/monitoring"), "*.approved.yaml")) {
+            monitored.forEach(files::add);
+        }
+        for (Path file : files) {
+            Pattern.compile("(?m)^[ -]*image: (\\S+)$")
+                    .matcher(Files.readString(file))
+                    .results()
+                    .map(image -> image.group(1))
+                    .filter(image -> !image.contains("example.com"))
+                    .forEach(images::add);
         }
         return images;
     }

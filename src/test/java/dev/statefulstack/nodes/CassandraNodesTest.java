@@ -25,6 +25,7 @@ class CassandraNodesTest {
 
     @Test
     @Tag("release")
+    @Tag("published-cassandra")
     void aSecureClusterLosesNoAcknowledgedWrite() throws IOException {
         CassandraStack shop = Refusals.withTestClients(THREE.secure().login("shop"));
         CassandraStack both = shop.login("order-mails", Grant.read("shop"));

@@ -44,6 +44,7 @@ class ElasticsearchNodesTest {
 
     @Test
     @Tag("release")
+    @Tag("published-elasticsearch")
     void aSecureClusterLosesNoWrite() throws IOException {
         try (Scenario scenario = new Scenario("elasticsearch")) {
             scenario.cannotAnswer(NOT_IN_IMAGE);

@@ -24,6 +24,7 @@ class EtcdNodesTest {
             StatefulStack.etcd("etcd").namespace("production").bootstrapped();
 
     @Test
+    @Tag("published-etcd")
     void noAcknowledgedWriteIsLost() throws IOException {
         EtcdStack orders = Refusals.withTestClients(StatefulStack.etcd("etcd")
                 .namespace("production")

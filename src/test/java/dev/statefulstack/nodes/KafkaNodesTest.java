@@ -28,6 +28,7 @@ class KafkaNodesTest {
     private static final KafkaStack SECURE = WITHOUT_MAILER.login("mailer", Grant.read("orders"));
 
     @Test
+    @Tag("published-kafka")
     void noAcknowledgedWriteIsLostWhenSecure() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             scenario.start(SECURE.jvmOption("-Dshop.team=data")
@@ -292,6 +293,7 @@ class KafkaNodesTest {
 
     @Test
     @Tag("release")
+    @Tag("published-kafka")
     void aKilledUpgradeIsFinalized() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             start(scenario, Golden.read("kafka", "combined-apache-3.9-plaintext"));

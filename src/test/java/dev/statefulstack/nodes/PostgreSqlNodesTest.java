@@ -23,6 +23,7 @@ class PostgreSqlNodesTest {
     private static final PostgreSqlStack SMALL = SHOP.cpu("300m").memory("512Mi");
 
     @Test
+    @Tag("published-postgresql")
     void aSecureStackFailsOver() throws IOException {
         PostgreSqlStack withoutMailer = Refusals.withTestClients(SHOP.secure().login("orders"));
         PostgreSqlStack stack = withoutMailer.login("mailer", Grant.read("orders"));

@@ -36,7 +36,10 @@ class PostgreSqlUpgradeNodesTest {
             + " FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'numbers' ORDER BY 1";
 
     private static PostgreSqlStack older(PostgreSqlStack stack) {
-        return stack.image(RealNodes.get().images("postgresql-older").get(0));
+        return stack.image(
+                GivenCluster.isUsed()
+                        ? "timescale/timescaledb-ha:pg17.12-ts2.32.1-oss"
+                        : RealNodes.get().images("postgresql-older").get(0));
     }
 
     /** @param scale pgbench's, with 15 MB each */
@@ -156,6 +159,7 @@ class PostgreSqlUpgradeNodesTest {
 
     /** Without backups, a person confirms the two steps that would take one. */
     @Test
+    @Tag("published-postgresql")
     void oneMemberWithItsLockInEtcd() throws IOException {
         EtcdStack etcd = StatefulStack.etcd("etcd")
                 .namespace("production")

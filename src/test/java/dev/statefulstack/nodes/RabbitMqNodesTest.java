@@ -21,6 +21,7 @@ class RabbitMqNodesTest {
 
     @Test
     @Tag("release")
+    @Tag("published-rabbitmq")
     void aSecureStackLosesNoAcknowledgedWrite() throws IOException {
         RabbitMqStack withoutMailer = Refusals.withTestClients(THREE.secure().login("orders"));
         RabbitMqStack stack = withoutMailer.login("mailer", Grant.read("orders"));

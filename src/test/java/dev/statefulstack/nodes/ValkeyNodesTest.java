@@ -27,6 +27,7 @@ class ValkeyNodesTest {
 
     /** A change of logins is the rolling update. */
     @Test
+    @Tag("published-valkey")
     void whatIsPlannedLosesNoWrite() throws IOException {
         try (Scenario scenario = new Scenario("valkey")) {
             scenario.start(WITH_MAILER.yaml());

@@ -148,6 +148,7 @@ class ZooKeeperNodesTest {
 
     @Test
     @Tag("release")
+    @Tag("published-zookeeper")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario);

@@ -111,7 +111,13 @@ class CompareVersionsTest {
                         .map(Systems.Known::defaultImage)
                         .toList());
         assertThat(images)
-                .contains("timescaledb-ha:pg17.", "postgres-exporter:", "strimzi/kafka:")
+                .contains(
+                        "timescaledb-ha:pg17.",
+                        "postgres-exporter:",
+                        "strimzi/kafka:",
+                        "restic/restic:",
+                        "busybox:",
+                        "haproxy:")
                 .doesNotContain("example.com");
     }
 }
