@@ -19,7 +19,7 @@ spec:
     spec:
       containers:
       - name: elasticsearch
-        image: docker.elastic.co/elasticsearch/elasticsearch:9.1.2
+        image: docker.elastic.co/elasticsearch/elasticsearch:9.2.2
         env:
         - name: cluster.name
           value: search
@@ -59,7 +59,7 @@ spec:
     spec:
       containers:
       - name: elasticsearch
-        image: docker.elastic.co/elasticsearch/elasticsearch:9.1.2
+        image: docker.elastic.co/elasticsearch/elasticsearch:9.2.2
         env:
         - name: cluster.name
           value: search

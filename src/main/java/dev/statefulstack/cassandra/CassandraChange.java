@@ -21,9 +21,7 @@ import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,10 +45,6 @@ public final class CassandraChange implements SystemComparison {
             "cassandra-scale-down",
             "a node that is not decommissioned stays in the ring as down, and its data has one replica fewer",
             "bitnami/charts issue 32130; k8ssandra/cass-operator issue 261");
-    private static final Rule MIXED = Rule.error(
-            "cassandra-scale-while-upgrading",
-            "a node that joins or leaves streams data, which nodes of different major versions may not be able to do",
-            "Apache Cassandra documentation: upgrading; apache/cassandra NEWS.txt, general upgrading advice");
     private static final Rule REPLACED = Rule.error(
             "cassandra-nodes-replaced",
             "the new nodes start without data and form a separate, empty ring with the same name",
@@ -59,19 +53,6 @@ public final class CassandraChange implements SystemComparison {
             "cassandra-scale-up",
             "new nodes take over token ranges, and the old nodes keep that data until nodetool cleanup runs",
             "Apache Cassandra documentation: adding nodes");
-    private static final Rule NEWER = Rule.info(
-            "cassandra-format-changes",
-            "the new version changes the system tables or the SSTable format, and older versions do not start with them",
-            "apache/cassandra NEWS.txt, 5.0 and 5.0.8");
-    private static final Rule OLDER = Rule.warning(
-            "cassandra-image-older",
-            "an older version may not be able to read SSTables that a newer one has written, and then its nodes do not"
-                    + " start",
-            "apache/cassandra NEWS.txt, general upgrading advice; utils/StorageCompatibilityMode.java");
-
-    /** The first version with {@code storage_compatibility_mode}, whose default writes files that 4.x can read. */
-    private static final Version FIRST_WITH_MODE = Version.of(5, 0, 0);
-
     /** The variables that cannot change after the first start, with the image's defaults. */
     private static final Map<String, String> FIXED_VARIABLES = new LinkedHashMap<>();
 
@@ -92,7 +73,7 @@ public final class CassandraChange implements SystemComparison {
 
     @Override
     public List<Rule> rules() {
-        return Rule.in(CassandraChange.class, AccessChange.class);
+        return Rule.in(CassandraChange.class, CassandraUpgrade.class, AccessChange.class);
     }
 
     @Override
@@ -203,7 +184,7 @@ public final class CassandraChange implements SystemComparison {
         return Preconditions.ofServers(set.after(), console -> Nodetool.awaitNormalRing(console, peer));
     }
 
-    private static Action nodetool(StatefulSetPair set, String pod, String command) {
+    static Action nodetool(StatefulSetPair set, String pod, String command) {
         return Actions.exec(set.after(), pod, CassandraPlanner.CONTAINER, "nodetool", command);
     }
 
@@ -217,7 +198,7 @@ public final class CassandraChange implements SystemComparison {
             Node after = node(set.after().document());
             if (before != null && after != null) {
                 fixed(set, before, after, verdicts);
-                image(set, before, after, verdicts);
+                new CassandraUpgrade(set, before, after, verdicts).check();
                 AccessChange.check(set, before, after, verdicts);
                 seeds(set, before, after, joining, told, verdicts);
             }
@@ -338,88 +319,5 @@ public final class CassandraChange implements SystemComparison {
                                     + " the first apply, or use .laterRack(name)"
                             : "keep the old seed list until they have joined");
         }
-    }
-
-    /** Plans an upgrade that cannot be rolled back without a snapshot. */
-    private static void newer(
-            StatefulSetPair set, Node before, Node after, Version was, Version is, Verdicts verdicts) {
-        boolean repairs = is.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR)
-                && !was.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
-        if (!repairs && is.major() == was.major()) {
-            return;
-        }
-        List<Action> snapshots = new ArrayList<>();
-        List<Action> upgrades = new ArrayList<>();
-        for (String pod : set.before().pods()) {
-            snapshots.add(nodetool(set, pod, "snapshot"));
-            upgrades.add(Nodetool.detached(set.after(), pod, "upgradesstables")
-                    .endingRollback()
-                    .pointOfNoReturn());
-        }
-        Remedy remedy = Remedy.steps()
-                .partOf(ProcedureKind.UPGRADE)
-                .excluding(
-                        new Exclusion(ProcedureKind.VOLUME_MOVE, "the move would delete the snapshots for a rollback"))
-                .before(
-                        "snapshot",
-                        "Take snapshots. They are the only way to roll back from Cassandra " + is + ".",
-                        snapshots);
-        if (is.major() > was.major()) {
-            String why = "Cassandra " + was + " and " + is + " would stream data to each other";
-            remedy.excluding(new Exclusion(ProcedureKind.SCALE_UP, MIXED, why))
-                    .excluding(new Exclusion(ProcedureKind.SCALE_DOWN, MIXED, why));
-        }
-        // The 5.0 image keeps the SSTable format of 4.x, through storage_compatibility_mode.
-        if (is.major() > was.major() && is.major() != FIRST_WITH_MODE.major()) {
-            remedy.after(
-                    "upgrade-sstables",
-                    "When every node runs Cassandra " + is + ", rewrite all SSTables in its format.",
-                    upgrades);
-        }
-        verdicts.add(
-                Effect.IN_PLACE,
-                NEWER,
-                set.image(CassandraPlanner.CONTAINER, before, after),
-                "Cassandra " + was + " -> " + is
-                        + "; CREATE, ALTER and DROP can time out until every node runs the new version",
-                remedy);
-    }
-
-    private static void image(StatefulSetPair set, Node before, Node after, Verdicts verdicts) {
-        Version was = version(before);
-        Version is = version(after);
-        String refusal = was == null || is == null ? "" : CassandraImage.RELEASES.unsupportedUpgradeFix(was, is);
-        if (!refusal.isEmpty()) {
-            verdicts.add(
-                    Effect.AT_RISK,
-                    SystemSpec.VERSION_REFUSED,
-                    set.image(CassandraPlanner.CONTAINER, before, after),
-                    "Cassandra " + was + " -> " + is,
-                    refusal);
-        } else if (was != null && is != null && is.isAtLeast(was)) {
-            newer(set, before, after, was, is, verdicts);
-        }
-        if (was != null && is != null && was.isBeyond(is)) {
-            verdicts.add(
-                    Effect.AT_RISK,
-                    OLDER,
-                    set.image(CassandraPlanner.CONTAINER, before, after),
-                    "Cassandra " + was + " -> " + is,
-                    downgradeFix(was, is));
-        }
-    }
-
-    private static String downgradeFix(Version was, Version is) {
-        String snapshot = "restore a snapshot that was taken before the upgrade, into a new cluster";
-        return was.major() == FIRST_WITH_MODE.major() && is.major() == FIRST_WITH_MODE.major() - 1
-                ? "a downgrade works while storage_compatibility_mode in cassandra.yaml is CASSANDRA_4, the image's default; if it is"
-                        + " UPGRADING or NONE, " + snapshot
-                : snapshot;
-    }
-
-    private static @Nullable Version version(Node node) {
-        ImageReference reference = Workload.image(node.container());
-        CassandraImage image = reference == null ? null : CassandraImage.recognise(reference);
-        return image == null ? null : image.version();
     }
 }

@@ -9,7 +9,6 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
@@ -213,11 +212,8 @@ final class BackupChange {
     }
 
     /** A patch release keeps the format, and may be the fix for servers that cannot be backed up. */
-    private static String series(Workload set) {
-        ImageReference image = set.containers().isEmpty()
-                ? null
-                : Workload.image(set.containers().get(0));
-        Version version = image == null ? null : image.version();
+    private String series(Workload set) {
+        Version version = versions.serverVersion(set);
         return version == null ? "" : version.major() + "." + version.minor();
     }
 }

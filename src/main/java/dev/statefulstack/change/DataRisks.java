@@ -245,6 +245,11 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean systemCheck
 
     // ---- what wrote the data
 
+    private boolean isServer(Workload members, MapNode container) {
+        return members.containers().indexOf(container) == 0
+                && subject.versions().administration(members) != null;
+    }
+
     /** Reports a downgrade, unless the system has its own rule for that. */
     private void image(MapNode before, MapNode after) {
         if (systemChecksDowngrades) {
@@ -252,11 +257,12 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean systemCheck
         }
         ImageReference old = Workload.image(before);
         ImageReference now = Workload.image(after);
-        if (old == null || now == null || !old.lastSegment().equals(now.lastSegment())) {
+        boolean isServer = isServer(set.before(), before) && isServer(set.after(), after);
+        if (old == null || now == null || !(isServer || old.lastSegment().equals(now.lastSegment()))) {
             return;
         }
-        Version was = old.version();
-        Version is = now.version();
+        Version was = isServer ? subject.versions().serverVersion(set.before()) : old.version();
+        Version is = isServer ? subject.versions().serverVersion(set.after()) : now.version();
         if (was != null
                 && is != null
                 && !is.isAtLeast(was)

@@ -16,5 +16,28 @@ public final class ImageChangeRules {
             "the new version does not support settings that the old one accepted",
             "the lint rule that the verdict names");
 
+    public static final Rule UNKNOWN_VERSION = Rule.warning(
+            "image-change-unchecked",
+            "without both versions, plan cannot refuse a downgrade, or add the steps of an upgrade",
+            "statefulstack");
+    static final Rule IRREVERSIBLE = Rule.warning(
+            "upgrade-irreversible",
+            "the old version does not start on a volume that the new one has used, so plan refuses the downgrade",
+            "the systems' documentation");
+
     private ImageChangeRules() {}
+
+    /** Reports an upgrade without a rollback, once for each stack. It needs no flag, and changes no exit code. */
+    public static void reportIrreversible(Spot spot, String upgrade, Verdicts verdicts) {
+        String what = upgrade + " is irreversible once the first pod has restarted";
+        if (verdicts.of(spot.object().document().stackId()).stream()
+                .noneMatch(each -> each.what().equals(what))) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    IRREVERSIBLE,
+                    spot,
+                    what,
+                    "test the new version with your clients first, and keep a backup");
+        }
+    }
 }

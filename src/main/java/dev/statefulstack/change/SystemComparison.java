@@ -5,6 +5,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Version;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ public interface SystemComparison extends CredentialSource {
 
     /** What the workload runs; null if it is not of this system. */
     default @Nullable Product product(Workload workload) {
+        return null;
+    }
+
+    /** The version of the StatefulSet's servers; null if it is unknown, or not of this system. */
+    default @Nullable Version version(Workload set) {
         return null;
     }
 

@@ -6,12 +6,15 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Both versions of all manifests. */
@@ -63,6 +66,19 @@ public final class Versions {
     /** Null unless {@code replace} and {@code rebalance} work on this StatefulSet, so that steps can use them. */
     public @Nullable Administration administration(Workload set) {
         return StackSystems.of(set, systems);
+    }
+
+    /** Returns the version of a StatefulSet's servers, or else that in its first container's tag; null for neither. */
+    @Nullable
+    Version serverVersion(Workload set) {
+        ImageReference image = set.containers().isEmpty()
+                ? null
+                : Workload.image(set.containers().get(0));
+        return systems.stream()
+                .map(system -> system.version(set))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(image == null ? null : image.version());
     }
 
     public Documents before() {

@@ -3,7 +3,6 @@ package dev.statefulstack.elasticsearch;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
-import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
@@ -51,23 +50,6 @@ public final class ElasticsearchChange implements SystemComparison {
             "es-masters-last",
             "a node cannot always join a master of a newer version, so master-eligible nodes are upgraded last",
             "Elastic documentation: upgrade Elasticsearch");
-    private static final Rule OLDER = Rule.error(
-            "es-image-older",
-            "a node refuses to start with data of a newer version, even of a newer patch release: 'cannot"
-                    + " downgrade a node'",
-            "elastic/elasticsearch env/NodeMetadata.java verifyUpgradeToCurrentVersion; pull request 41731");
-    private static final Rule SKIPPED = Rule.error(
-            "es-version-skipped",
-            "a new major version starts only with data of the last minor version before it: 8 after 7.17, 9.0 after"
-                    + " 8.18, 9.1 and newer after 8.19",
-            "elastic/elasticsearch env/NodeMetadata.java verifyUpgradeToCurrentVersion; elastic/docs-content"
-                    + " deploy-manage/upgrade.md: upgrade paths");
-
-    private static final Rule NEWER = Rule.info(
-            "es-new-major",
-            "the old version cannot read data that the new version has written, and the new version cannot open indices"
-                    + " created two major versions earlier",
-            "Elastic documentation: upgrade Elasticsearch, reading indices from older versions");
     private static final Rule TRANSPORT = Rule.warning(
             "es-transport-security-changed",
             "nodes reject each other if only some use TLS, or if they do not trust each other's certificates: a"
@@ -90,7 +72,7 @@ public final class ElasticsearchChange implements SystemComparison {
 
     @Override
     public List<Rule> rules() {
-        return Rule.in(ElasticsearchChange.class, Scaling.class);
+        return Rule.in(ElasticsearchChange.class, ElasticsearchUpgrade.class, Scaling.class);
     }
 
     @Override
@@ -167,7 +149,7 @@ public final class ElasticsearchChange implements SystemComparison {
                 members.roles();
                 members.name();
                 members.security();
-                members.image();
+                new ElasticsearchUpgrade(set, before, after, verdicts).check();
             }
         }
         replaced(versions, verdicts);
@@ -353,64 +335,6 @@ public final class ElasticsearchChange implements SystemComparison {
                     ? "old nodes verify hostnames in certificates, but new nodes are reached"
                             + " by IP addresses, which certificates do not contain"
                     : "old and new nodes may have certificates from different CAs, which the manifests do not show";
-        }
-
-        void image() {
-            Version was = before.version();
-            Version is = after.version();
-            if (was == null || is == null) {
-                return;
-            }
-            String stop = requiredUpgrade(after.product(), was, is);
-            if (is.isAtLeast(was) && stop.isEmpty()) {
-                if (is.major() > was.major()) {
-                    newer(was, is);
-                }
-                return;
-            }
-            verdicts.add(
-                    Effect.AT_RISK,
-                    after.fatalVariantOf(stop.isEmpty() ? OLDER : SKIPPED),
-                    set.image(after.text("name"), before, after),
-                    after.product().name() + " " + was + " -> " + is,
-                    stop.isEmpty() ? "restore a snapshot from before the upgrade into a new cluster" : stop);
-        }
-
-        private void newer(Version was, Version is) {
-            verdicts.add(
-                    Effect.IN_PLACE,
-                    after.fatalVariantOf(NEWER),
-                    set.image(after.text("name"), before, after),
-                    after.product().name() + " " + was + " -> " + is,
-                    Remedy.steps()
-                            .partOf(ProcedureKind.UPGRADE)
-                            .before(
-                                    "snapshot",
-                                    "Take a snapshot: it is the only way to roll back to " + was.major()
-                                            + ". Reindex or delete indices that " + older(was) + " created"
-                                            + (after.isOpenSearch()
-                                                    ? "."
-                                                    : "; GET _migration/deprecations lists them."),
-                                    List.of()));
-        }
-
-        /** The major version before the running one. OpenSearch 1 was preceded by Elasticsearch. */
-        private String older(Version was) {
-            return after.isOpenSearch() && was.major() == 1
-                    ? Product.ELASTICSEARCH.name()
-                    : after.product().name() + " " + (was.major() - 1);
-        }
-
-        /** The intermediate upgrade that is required; empty if the upgrade is supported. */
-        private static String requiredUpgrade(Product product, Version was, Version is) {
-            // The upgrade paths have no step from 8.19 to 9.0.
-            return product.equals(Product.ELASTICSEARCH)
-                            && is.major() == 9
-                            && is.minor() == 0
-                            && was.major() == 8
-                            && was.minor() == 19
-                    ? "only 8.18 can be upgraded to 9.0: upgrade to 9.1 or newer"
-                    : product.releases().unsupportedUpgradeFix(was, is);
         }
     }
 }

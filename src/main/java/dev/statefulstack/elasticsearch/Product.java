@@ -6,7 +6,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Locale;
@@ -104,12 +103,6 @@ record Product(
 
     boolean hasImageName(ImageReference reference) {
         return reference.lastSegment().equals(image);
-    }
-
-    /** The version in the tag of an official image; null if there is none. */
-    @Nullable
-    Version version(ImageReference reference) {
-        return hasImageName(reference) && !reference.isBitnami() ? reference.version() : null;
     }
 
     /** The data directory of the official image. */

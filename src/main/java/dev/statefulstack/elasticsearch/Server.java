@@ -6,7 +6,6 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -95,11 +94,10 @@ final class Server extends ServerContainer {
                 : !is("xpack.security.enabled", "false");
     }
 
-    /** The version in the image tag; null if there is none. */
+    /** Null if it is unknown. */
     @Nullable
     Version version() {
-        ImageReference reference = ImageReference.parse(text("image"));
-        return reference == null ? null : product.version(reference);
+        return (isOpenSearch() ? OpenSearch.SPEC : Elasticsearch.SPEC).exactVersion(this);
     }
 
     /** Init containers may copy the file from a ConfigMap to where it is mounted. */

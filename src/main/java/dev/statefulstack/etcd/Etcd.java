@@ -17,12 +17,12 @@ import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -53,6 +53,9 @@ public final class Etcd {
 
     /** etcd rejects membership changes until all members have been connected for five seconds. */
     private static final String TOO_EARLY = "unhealthy cluster";
+
+    /** The endpoint and the id in a row of the status table. The version and the storage version follow. */
+    private static final String STATUS_ROW = "(?m)^\\| *http[^|]*\\|[^|]*\\|";
 
     public static final SystemSpec SPEC = SystemSpec.of("etcd")
             .titles("etcd")
@@ -206,47 +209,33 @@ public final class Etcd {
     }
 
     private static Remedy downgrade(StatefulSetPair set) {
+        Version was = Objects.requireNonNull(SPEC.version(set.before()));
+        Version is = Objects.requireNonNull(SPEC.version(set.after()));
+        if (!was.isAtLeast(Version.of(3, 6, 0)) || was.major() != is.major() || was.minor() > is.minor() + 1) {
+            return Remedy.fix("keep the version, or restore a snapshot of " + series(is)
+                    + " into a new cluster: etcd downgrades one minor version at a time, and not below 3.5");
+        }
         Server now = SPEC.servers(set.after()).get(0);
-        ImageReference image = ImageReference.parse(now.text("image"));
-        Version version = image == null ? null : image.version();
-        return version == null
-                ? Remedy.steps()
-                : Remedy.steps()
-                        .before(Remedy.MANUAL_BACKUP, SNAPSHOT, List.of())
-                        .before(
-                                "enable-downgrade",
-                                "Enable the downgrade. etcd supports one minor version at a time, from 3.6 on.",
-                                List.of(Actions.of(
-                                                set.before(),
-                                                etcdctl(
-                                                        set.before().firstPod(),
-                                                        now,
-                                                        "downgrade",
-                                                        "enable",
-                                                        series(version)))
-                                        .doneIf("downgrade job in progress")))
-                        .before(
-                                "await-storage-version",
-                                "Wait until STORAGE VERSION shows the older version for all members.",
-                                List.of(Actions.of(
-                                                set.before(),
-                                                etcdctl(
-                                                        set.before().firstPod(),
-                                                        now,
-                                                        "endpoint",
-                                                        "status",
-                                                        "--cluster",
-                                                        "--write-out=table"))
-                                        .repeatedWhile(otherStorageVersion(version))));
+        String pod = set.before().firstPod();
+        Action enable = Actions.of(set.before(), etcdctl(pod, now, "downgrade", "enable", series(is)))
+                .doneIf("downgrade job in progress");
+        Action await = Actions.of(
+                        set.before(), etcdctl(pod, now, "endpoint", "status", "--cluster", "--write-out=table"))
+                .repeatedWhile(STATUS_ROW + "[^|]*\\| *+(?!" + Pattern.quote(series(is) + ".") + ")");
+        return Remedy.steps()
+                .before(Remedy.MANUAL_BACKUP, SNAPSHOT, List.of())
+                .before(
+                        "enable-downgrade",
+                        "Enable the downgrade. etcd supports one minor version at a time, from 3.6 on.",
+                        List.of(enable))
+                .before(
+                        "await-storage-version",
+                        "Wait until STORAGE VERSION shows the older version for all members.",
+                        List.of(await));
     }
 
     private static String series(Version version) {
         return version.major() + "." + version.minor();
-    }
-
-    /** A row of the status table begins with the endpoint, the id, the version and the storage version. */
-    private static String otherStorageVersion(Version version) {
-        return "(?m)^\\| *http[^|]*\\|[^|]*\\|[^|]*\\| *+(?!" + Pattern.quote(series(version) + ".") + ")";
     }
 
     /** Returns whether the server uses TLS, and etcdctl in its container is not known to be configured for it. */

@@ -95,7 +95,7 @@ final class AdminCommands {
 
     /** A bash script after which each tool connects without options. */
     String shellFunctions() {
-        KafkaImage image = broker.image();
+        KafkaImage image = broker.running();
         Version version = image == null ? null : image.kafka();
         return Template.load("kafka/shell.sh")
                 .fill(
@@ -170,7 +170,7 @@ final class AdminCommands {
     private List<String> words(String tool, String... arguments) {
         boolean unregisters = tool.equals("kafka-cluster");
         List<String> words = new ArrayList<>();
-        words.add(ImageFamily.APACHE.equals(broker.contract()) ? "/opt/kafka/bin/" + tool + ".sh" : tool);
+        words.add(ImageFamily.APACHE.equals(broker.family()) ? "/opt/kafka/bin/" + tool + ".sh" : tool);
         if (unregisters) {
             words.add("unregister");
         }

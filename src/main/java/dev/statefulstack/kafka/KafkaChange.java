@@ -373,8 +373,8 @@ public final class KafkaChange implements SystemComparison {
         }
 
         void image() {
-            KafkaImage old = before.image();
-            KafkaImage now = after.image();
+            KafkaImage old = before.running();
+            KafkaImage now = after.running();
             Version was = old == null ? null : old.kafka();
             Version is = now == null ? null : now.kafka();
             if (was != null && is != null && is.isBeyond(was)) {

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,6 +145,28 @@ final class Server extends ServerContainer {
             image = reference == null ? null : KafkaImage.recognise(reference);
         }
         return image;
+    }
+
+    /** The family and version of the image, also of a stack's custom one; null if either is unknown. */
+    @Nullable
+    KafkaImage running() {
+        Version version = Kafka.SPEC.exactVersion(this);
+        ImageFamily family = family();
+        if (version == null || family == null) {
+            return null;
+        }
+        return family.equals(ImageFamily.APACHE)
+                ? KafkaImage.apache(version.text())
+                : KafkaImage.confluent(version.text());
+    }
+
+    /** The family whose start script a stack runs, or else that of the recognised image; null for neither. */
+    @Nullable
+    ImageFamily family() {
+        return ImageFamily.ALL.stream()
+                .filter(each -> set().document().isGenerated() && Nodes.contains(container(), each.run()))
+                .findFirst()
+                .orElse(contract());
     }
 
     /** The recognised image family, or null. */

@@ -145,9 +145,11 @@ final class PatroniChange {
         if (is == null || is.major() < 10) {
             return true;
         }
-        Version was = SystemSpec.of(
-                        "postgresql", "timescaledb-ha", "patroni", "postgres", "postgresql", "postgresql-repmgr")
-                .version(set.before());
+        Version was = Patroni.SPEC.version(set.before());
+        if (was == null) {
+            was = SystemSpec.of("postgresql", "postgres", "postgresql", "postgresql-repmgr")
+                    .version(set.before());
+        }
         if (was == null || was.major() < 9 || was.major() == is.major()) {
             return true;
         }

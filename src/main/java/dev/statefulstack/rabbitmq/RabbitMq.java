@@ -40,6 +40,9 @@ public final class RabbitMq {
     private static final Pattern REMOVED = Pattern.compile("RABBITMQ_(DEFAULT_(PASS|USER)_FILE|VM_MEMORY_HIGH_WATERMARK"
             + "|(MANAGEMENT_)?SSL_(CACERTFILE|CERTFILE|DEPTH|FAIL_IF_NO_PEER_CERT|KEYFILE|VERIFY))");
 
+    /** Source: rabbitmq/rabbitmq-server pull request 15459; rabbitmq/rabbitmq-dotnet-client issue 1931. */
+    private static final Version DENIES_DEPRECATED = Version.of(4, 3, 0);
+
     /** Source of the upgrade paths: rabbitmq/rabbitmq-website docs/upgrade.md; release notes of 4.3. */
     private static final Releases RELEASES = Releases.of("rabbitmq:%s-management", "rabbitmq", "3.10")
             .series("3.13.7", "2024-09-17")
@@ -287,6 +290,18 @@ public final class RabbitMq {
                     "replace-mirrored-queues",
                     "Replace classic mirrored queues, which have a policy with ha-mode, with quorum queues: 4.0 removes mirroring,"
                             + " and keeps one copy of each.",
+                    List.of());
+        }
+        if (!was.isAtLeast(DENIES_DEPRECATED) && is.isAtLeast(DENIES_DEPRECATED)) {
+            String key = "deprecated_features.permit.transient_nonexcl_queues";
+            steps.before(
+                    "check-deprecated-features",
+                    "Check the clients: 4.3 rejects queues that are neither durable nor exclusive, global QoS, and x-queue-master-locator."
+                            + " To keep such queues, first apply "
+                            + (set.after().document().isGenerated()
+                                    ? ".config(\"" + key + "\", \"true\")"
+                                    : key + " = true")
+                            + " with " + was + "; likewise global_qos and queue_master_locator.",
                     List.of());
         }
         return steps.before(

@@ -4,13 +4,21 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Template;
+import dev.statefulstack.plan.Version;
 import java.util.List;
 
 /** An empty node rejoins under its former name, and its quorum queues and streams copy their leaders. A classic queue has one replica. */
 final class RabbitMqRebuild implements Rebuild {
+    /** The first version with all functions that {@code replicas.erl} calls. */
+    private static final Version REPORTS_REPLICAS = Version.of(3, 13, 0);
+
     @Override
     public String obstacle(Workload set, List<Workload> sets) {
-        return Rebuild.withoutQuorum(set.replicas());
+        Version version = RabbitMq.SPEC.version(set);
+        return version != null && !version.isAtLeast(REPORTS_REPLICAS)
+                ? "RabbitMQ " + version
+                        + " cannot report whether a queue's replicas have caught up, which needs 3.13 or later"
+                : Rebuild.withoutQuorum(set.replicas());
     }
 
     @Override

@@ -14,7 +14,6 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -151,8 +150,9 @@ public final class Valkey {
 
     /** The image's CLI with its options for TLS, ready for more arguments. It reads the password from REDISCLI_AUTH. */
     static List<String> cli(Server server) {
-        List<String> program =
-                new ArrayList<>(List.of(server.text("image").contains("redis") ? "redis-cli" : "valkey-cli"));
+        boolean isRedis = server.text("image").contains("redis")
+                || SPEC.officialName(server.set()).equals("redis");
+        List<String> program = new ArrayList<>(List.of(isRedis ? "redis-cli" : "valkey-cli"));
         String tls = tls(server);
         if (!tls.isEmpty()) {
             program.addAll(List.of("--tls", "--cacert", tls + ValkeyFiles.CA_FILE));
@@ -189,21 +189,12 @@ public final class Valkey {
     /** Source: valkey-io/valkey issue 645: the RDB formats diverge after Redis 7.2. */
     private static Remedy upgrade(StatefulSetPair set) {
         Version was = SPEC.version(set.before());
-        boolean isOther = runs(set.before(), "redis") && runs(set.after(), "valkey");
+        boolean isOther = SPEC.officialName(set.before()).equals("redis")
+                && SPEC.officialName(set.after()).equals("valkey");
         return isOther && was != null && was.isAtLeast(Version.of(7, 4, 0))
                 ? Remedy.fix("keep Redis: Valkey cannot read the files of Redis " + was
                         + ". Create a new StatefulSet with Valkey, and copy the keys")
                 : Remedy.steps();
-    }
-
-    private static boolean runs(Workload set, String image) {
-        for (MapNode container : set.containers()) {
-            ImageReference reference = Workload.image(container);
-            if (reference != null && reference.lastSegment().equals(image)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Without Sentinels, nothing fails over while the servers stop, so the primary that they remember has the newest data. */

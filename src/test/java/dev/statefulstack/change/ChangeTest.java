@@ -326,10 +326,10 @@ class ChangeTest {
     @Test
     void elasticsearchStopsAtTheLastMinorVersionBeforeAMajorOne() throws IOException {
         assertThat(search("8.17.0", "9.0.1")).containsExactly("es-version-skipped");
-        assertThat(search("8.18.2", "9.0.1")).containsExactly("es-new-major");
+        assertThat(search("8.18.2", "9.0.1")).containsExactly("es-release-order", "es-new-major");
         assertThat(search("8.19.0", "9.0.1")).containsExactly("es-version-skipped");
         assertThat(search("8.18.2", "9.2.4")).containsExactly("es-version-skipped");
-        assertThat(search("8.19.10", "9.2.4")).containsExactly("es-new-major");
+        assertThat(search("8.19.10", "9.2.4")).containsExactly("es-release-order", "es-new-major");
         assertThat(search("7.17.9", "9.2.4")).containsExactly("es-version-skipped");
     }
 

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.ImageChangeRules;
 import dev.statefulstack.change.Product;
+import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
@@ -15,6 +16,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
@@ -51,6 +53,15 @@ public final class ImageCompatibility implements SystemComparison {
     }
 
     @Override
+    public @Nullable Version version(Workload set) {
+        return systems.stream()
+                .map(system -> system.version(set))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
     public void check(Versions versions, Verdicts verdicts) {
         for (StatefulSetPair set : versions.sets()) {
             List<SystemSpec> gone = running(set.before());
@@ -64,14 +75,55 @@ public final class ImageCompatibility implements SystemComparison {
                     && !gone.get(0).name().equals(come.get(0).name())) {
                 other(set, gone.get(0), come.get(0), verdicts);
             }
-            for (SystemSpec system : both) {
-                Version was = system.version(set.before());
-                Version is = system.version(set.after());
-                if (was != null && is != null && !was.text().equals(is.text())) {
+            for (SystemSpec system : systems) {
+                List<Server> old = system.servers(set.before());
+                List<Server> now = system.servers(set.after());
+                if (old.isEmpty() || now.isEmpty()) {
+                    continue;
+                }
+                ServerVersion was = ServerVersion.of(system, set.before());
+                ServerVersion is = ServerVersion.of(system, set.after());
+                if (was != null && is != null && !was.number().equals(is.number())) {
                     settings(set, system, versions, verdicts);
+                } else if (system.administration() != null) {
+                    checkVersionIsKnown(set, old.get(0), now.get(0), was, is, verdicts);
                 }
             }
         }
+    }
+
+    /** Reports another image whose version is unknown, or only declared to be the same. A mirror has the same image. */
+    private static void checkVersionIsKnown(
+            StatefulSetPair set,
+            Server old,
+            Server now,
+            @Nullable ServerVersion was,
+            @Nullable ServerVersion is,
+            Verdicts verdicts) {
+        if (withoutRegistry(old).equals(withoutRegistry(now)) || (was != null && is != null && !is.isDeclared())) {
+            return;
+        }
+        Spot spot = set.image(now.text("name"), old, now);
+        if (was == null || is == null) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    ImageChangeRules.UNKNOWN_VERSION,
+                    spot,
+                    "the image changes, and the version of " + (is == null ? now : old).text("image") + " is unknown",
+                    "check the upgrade path yourself, or put the version in both tags. NAME:VERSION@DIGEST still pins an image");
+        } else {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    ImageChangeRules.UNKNOWN_VERSION,
+                    spot,
+                    "the image changes, and only the stack says that it still has version " + is.number(),
+                    "if " + now.text("image") + " has another version, name that in the stack's .image(...)");
+        }
+    }
+
+    private static String withoutRegistry(Server server) {
+        String image = server.text("image");
+        return image.substring(Math.max(image.lastIndexOf('/'), image.indexOf('@')) + 1);
     }
 
     private List<SystemSpec> running(Workload set) {

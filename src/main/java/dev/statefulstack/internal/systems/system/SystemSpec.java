@@ -2,6 +2,7 @@ package dev.statefulstack.internal.systems.system;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.ImageChangeRules;
 import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Product;
 import dev.statefulstack.change.Relocation;
@@ -9,6 +10,7 @@ import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.RotationVerdicts;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.Shutdown;
+import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
@@ -26,11 +28,11 @@ import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -123,9 +125,6 @@ public final class SystemSpec implements ServerFacts {
             List.of(MANUAL_SCALING, AUTOMATIC_SCALING, UNSUPPORTED_SCALING, Standalone.RULE, UPGRADED, VERSION_REFUSED);
 
     private static final Runbook NOTHING = set -> Remedy.steps();
-
-    /** The minor version of a floating tag such as {@code 16}, which means the newest release of that major version. */
-    private static final int NEWEST = 999;
 
     private static final Pattern NO_IMAGES = Pattern.compile("");
 
@@ -564,11 +563,21 @@ public final class SystemSpec implements ServerFacts {
         return set.document().isGenerated() && (label.equals(name) || images.contains(label));
     }
 
-    private boolean isReplaceable(Workload set) {
+    /** Whether the system's stack has generated this StatefulSet of servers. Their image may have any name. */
+    boolean isStackMember(Workload set) {
         return administration != null
-                && isOfStack(set, Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME))
-                && administration.isMember(set)
-                && !set.claimTemplates().isEmpty();
+                && set.isStatefulSet()
+                && !set.containers().isEmpty()
+                && isOfStack(set, nameLabel(set))
+                && administration.isMember(set);
+    }
+
+    private static String nameLabel(Workload set) {
+        return Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME);
+    }
+
+    private boolean isReplaceable(Workload set) {
+        return isStackMember(set) && !set.claimTemplates().isEmpty();
     }
 
     /** Third-party manifests, custom stacks and overlays that add a name suffix have other names, or no such Service. */
@@ -617,7 +626,8 @@ public final class SystemSpec implements ServerFacts {
 
     /** The StatefulSet's servers of this system, in any image. */
     public List<Server> servers(Workload set) {
-        return Server.in(List.of(set.document()), this::runs);
+        List<Server> recognized = Server.in(List.of(set.document()), this::runs);
+        return recognized.isEmpty() && isStackMember(set) ? List.of(Server.first(set)) : recognized;
     }
 
     /** For stacks and {@code lint}. */
@@ -676,7 +686,7 @@ public final class SystemSpec implements ServerFacts {
 
                     @Override
                     public boolean owns(Workload set) {
-                        return set.containers().stream().anyMatch(SystemSpec.this::runs);
+                        return set.containers().stream().anyMatch(SystemSpec.this::runs) || isStackMember(set);
                     }
 
                     @Override
@@ -733,45 +743,60 @@ public final class SystemSpec implements ServerFacts {
                         comparison.accept(versions, verdicts);
                         for (StatefulSetPair set : versions.sets()) {
                             checkMatchingSettings(set, verdicts);
-                            Version was = version(set.before());
-                            Version is = version(set.after());
-                            if (was == null || is == null || !isKnownStep(was, is)) {
-                                continue;
-                            }
-                            String stop = versionRefusal(set.after(), was, is);
-                            Remedy remedy = !stop.isEmpty()
-                                    ? Remedy.fix(stop)
-                                    : (is.isBeyond(was) ? upgrading : downgrading).of(set);
-                            if (remedy == null) {
-                                continue;
-                            }
-                            boolean refused = !remedy.fix().isEmpty();
-                            if (refused || remedy.hasSteps()) {
-                                verdicts.add(
-                                        refused ? Effect.AT_RISK : Effect.IN_PLACE,
-                                        refused ? VERSION_REFUSED : UPGRADED,
-                                        set.pair().spot("spec", "template"),
-                                        name + " " + was + " -> " + is,
-                                        refused ? remedy : remedy.partOf(ProcedureKind.UPGRADE));
-                            }
+                            checkVersion(set, verdicts);
                         }
                     }
                 };
     }
 
-    private String versionRefusal(Workload set, Version was, Version is) {
-        for (MapNode container : set.containers()) {
+    private void checkVersion(StatefulSetPair set, Verdicts verdicts) {
+        Version was = version(set.before());
+        Version is = version(set.after());
+        if (was == null || is == null || !isKnownStep(was, is)) {
+            return;
+        }
+        Releases known = releases(officialName(set.after()));
+        String stop = known == null ? "" : known.unsupportedUpgradeFix(was, is);
+        Remedy remedy = !stop.isEmpty() ? Remedy.fix(stop) : (is.isBeyond(was) ? upgrading : downgrading).of(set);
+        if (remedy == null) {
+            return;
+        }
+        Spot spot = set.pair().spot("spec", "template");
+        String what = name + " " + was + " -> " + is;
+        if (!remedy.fix().isEmpty()) {
+            verdicts.add(Effect.AT_RISK, VERSION_REFUSED, spot, what, remedy);
+            return;
+        }
+        if (remedy.hasSteps()) {
+            verdicts.add(Effect.IN_PLACE, UPGRADED, spot, what, remedy.partOf(ProcedureKind.UPGRADE));
+        }
+        if (administration != null && is.isBeyond(was) && refusesRollback(set)) {
+            ImageChangeRules.reportIrreversible(spot, what, verdicts);
+        }
+    }
+
+    private boolean refusesRollback(StatefulSetPair upgrade) {
+        Remedy rollback = downgrading.of(
+                new StatefulSetPair(upgrade.pair(), /* before= */ upgrade.after(), /* after= */ upgrade.before()));
+        return rollback != null && !rollback.fix().isEmpty();
+    }
+
+    /** Returns which of the {@link #images} the workload runs, or its custom image stands for; empty for none. */
+    public String officialName(Workload workload) {
+        for (MapNode container : workload.containers()) {
             ImageReference image = runs(container) ? Workload.image(container) : null;
-            Releases known = image == null ? null : releases(image.lastSegment());
-            if (known != null) {
-                return known.unsupportedUpgradeFix(was, is);
+            if (image != null) {
+                return image.lastSegment();
             }
         }
-        return "";
+        if (!isStackMember(workload)) {
+            return "";
+        }
+        return images.contains(nameLabel(workload)) ? nameLabel(workload) : images.get(0);
     }
 
     private static boolean isKnownStep(Version was, Version is) {
-        boolean isMinorSeen = was.minor() != NEWEST && is.minor() != NEWEST;
+        boolean isMinorSeen = !ServerVersion.isFloating(was) && !ServerVersion.isFloating(is);
         return was.major() != is.major() || (isMinorSeen && was.minor() != is.minor());
     }
 
@@ -816,19 +841,16 @@ public final class SystemSpec implements ServerFacts {
         return null;
     }
 
-    /** Null where the manifest does not show it. */
+    /** Returns the {@linkplain ServerVersion version of the servers}; null where the manifest does not show it. */
     public @Nullable Version version(Workload set) {
-        for (MapNode container : set.containers()) {
-            ImageReference image = runs(container) ? Workload.image(container) : null;
-            if (image != null && image.tag() != null) {
-                Version version = image.version();
-                return version == null ? ofMajor(image.bareTag().split("-", 2)[0]) : version;
-            }
-        }
-        return null;
+        ServerVersion version = ServerVersion.of(this, set);
+        return version == null ? null : version.number();
     }
 
-    private static @Nullable Version ofMajor(String number) {
-        return Names.isDecimal(number, 3) ? new Version(Integer.parseInt(number), NEWEST, 0, number) : null;
+    /** Returns the {@link #version} for rules that need its minor number, and the official image's layout; otherwise null. */
+    public @Nullable Version exactVersion(ServerContainer server) {
+        ImageReference image = Workload.image(server.container());
+        Version version = image != null && image.isBitnami() ? null : version(server.set());
+        return version == null || ServerVersion.isFloating(version) ? null : version;
     }
 }

@@ -1,0 +1,128 @@
+package dev.statefulstack.cassandra;
+
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Exclusion;
+import dev.statefulstack.change.ImageChangeRules;
+import dev.statefulstack.change.ProcedureKind;
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.Spot;
+import dev.statefulstack.change.StatefulSetPair;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.plan.Version;
+import java.util.List;
+
+/** The rules for another version of one rack. */
+record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts verdicts) {
+    private static final Rule MIXED = Rule.error(
+            "cassandra-scale-while-upgrading",
+            "a node that joins or leaves streams data, which nodes of different major versions may not be able to do",
+            "Apache Cassandra documentation: upgrading; apache/cassandra NEWS.txt, general upgrading advice");
+    private static final Rule NEWER = Rule.info(
+            "cassandra-format-changes",
+            "the new version changes the system tables or the SSTable format, and older versions do not start with them",
+            "apache/cassandra NEWS.txt, 5.0 and 5.0.8");
+    private static final Rule OLDER = Rule.warning(
+            "cassandra-image-older",
+            "an older version may not be able to read SSTables that a newer one has written, and then its nodes do not"
+                    + " start",
+            "apache/cassandra NEWS.txt, general upgrading advice; utils/StorageCompatibilityMode.java");
+
+    /** The first version with {@code storage_compatibility_mode}, whose default writes files that 4.x can read. */
+    private static final Version FIRST_WITH_MODE = Version.of(5, 0, 0);
+
+    private static final String RESTORE = "restore a backup or a snapshot from before the upgrade into a new cluster";
+
+    void check() {
+        Version was = Cassandra.SPEC.exactVersion(before);
+        Version is = Cassandra.SPEC.exactVersion(after);
+        if (was == null || is == null) {
+            return;
+        }
+        Spot spot = set.image(CassandraPlanner.CONTAINER, before, after);
+        String what = "Cassandra " + was + " -> " + is;
+        String refusal = refusal(was, is);
+        if (!refusal.isEmpty()) {
+            verdicts.add(Effect.AT_RISK, SystemSpec.VERSION_REFUSED, spot, what, refusal);
+        } else if (was.isBeyond(is)) {
+            verdicts.add(Effect.AT_RISK, OLDER, spot, what, downgradeFix(was, is));
+        } else if (is.major() > was.major() || (hasAutoRepair(is) && !hasAutoRepair(was))) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    NEWER,
+                    spot,
+                    what + "; CREATE, ALTER and DROP can time out until every node runs the new version",
+                    steps(was, is));
+            if (hasRepairTables(after) && !hasAutoRepair(was)) {
+                ImageChangeRules.reportIrreversible(spot, what, verdicts);
+            }
+        }
+    }
+
+    private static boolean hasRepairTables(Node node) {
+        return Nodes.contains(node.container(), CassandraConfig.REPAIR_TABLES);
+    }
+
+    private static boolean hasAutoRepair(Version version) {
+        return version.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
+    }
+
+    /** Returns the fix for a change after which the nodes cannot start; empty for any other. */
+    private String refusal(Version was, Version is) {
+        // A tag such as 5.0 names the latest patch release.
+        boolean staysOn = hasRepairTables(after) && is.text().equals(was.major() + "." + was.minor());
+        if (hasRepairTables(before) && hasAutoRepair(was) && !hasAutoRepair(is) && !staysOn) {
+            return "keep " + CassandraImage.FIRST_WITH_AUTO_REPAIR + " or later, or " + RESTORE + ": "
+                    + CassandraConfig.REPAIR_TABLES
+                    + " has changed the schema tables";
+        }
+        if (was.major() > is.major()
+                && before.env(CassandraConfig.EXTRA_OPTIONS)
+                        .matches("(?s).*storage_compatibility_mode=(UPGRADING|NONE).*")) {
+            return "keep the version, or " + RESTORE
+                    + ": with this storage_compatibility_mode, the SSTables have the new format";
+        }
+        return CassandraImage.RELEASES.unsupportedUpgradeFix(was, is);
+    }
+
+    private Remedy steps(Version was, Version is) {
+        List<String> pods = set.before().pods();
+        Remedy remedy = Remedy.steps()
+                .partOf(ProcedureKind.UPGRADE)
+                .excluding(
+                        new Exclusion(ProcedureKind.VOLUME_MOVE, "the move would delete the snapshots for a rollback"))
+                .before(
+                        "snapshot",
+                        "Take snapshots, in case you must return to Cassandra " + was
+                                + ". They use disk space until you delete them with nodetool clearsnapshot.",
+                        pods.stream()
+                                .map(pod -> CassandraChange.nodetool(set, pod, "snapshot"))
+                                .toList());
+        if (is.major() > was.major()) {
+            String why = "Cassandra " + was + " and " + is + " would stream data to each other";
+            remedy.excluding(new Exclusion(ProcedureKind.SCALE_UP, MIXED, why))
+                    .excluding(new Exclusion(ProcedureKind.SCALE_DOWN, MIXED, why));
+        }
+        // The 5.0 image keeps the SSTable format of 4.x, through storage_compatibility_mode.
+        if (is.major() > was.major() && is.major() != FIRST_WITH_MODE.major()) {
+            remedy.after(
+                    "upgrade-sstables",
+                    "When every node runs Cassandra " + is + ", rewrite all SSTables in its format.",
+                    pods.stream()
+                            .map(pod -> Nodetool.detached(set.after(), pod, "upgradesstables")
+                                    .endingRollback()
+                                    .pointOfNoReturn())
+                            .toList());
+        }
+        return remedy;
+    }
+
+    private static String downgradeFix(Version was, Version is) {
+        return was.major() == FIRST_WITH_MODE.major() && is.major() == FIRST_WITH_MODE.major() - 1
+                ? "a downgrade works while storage_compatibility_mode in cassandra.yaml is CASSANDRA_4, the image's default, no node has run with "
+                        + CassandraConfig.REPAIR_TABLES + ", and no table uses a feature of 5.0. Otherwise, " + RESTORE
+                : RESTORE;
+    }
+}
