@@ -73,7 +73,7 @@ public final class CassandraChange implements SystemComparison {
 
     @Override
     public List<Rule> rules() {
-        return Rule.in(CassandraChange.class, CassandraUpgrade.class, AccessChange.class);
+        return Rule.in(CassandraChange.class, CassandraUpgrade.class, AutoRepairRollout.class, AccessChange.class);
     }
 
     @Override
@@ -203,6 +203,7 @@ public final class CassandraChange implements SystemComparison {
                 seeds(set, before, after, joining, told, verdicts);
             }
         }
+        AutoRepairRollout.check(versions, verdicts);
         replaced(versions, verdicts);
     }
 

@@ -2,14 +2,12 @@ package dev.statefulstack.cassandra;
 
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Exclusion;
-import dev.statefulstack.change.ImageChangeRules;
 import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.plan.Version;
 import java.util.List;
@@ -55,14 +53,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
                     spot,
                     what + "; CREATE, ALTER and DROP can time out until every node runs the new version",
                     steps(was, is));
-            if (hasRepairTables(after) && !hasAutoRepair(was)) {
-                ImageChangeRules.reportIrreversible(spot, what, verdicts);
-            }
         }
-    }
-
-    private static boolean hasRepairTables(Node node) {
-        return Nodes.contains(node.container(), CassandraConfig.REPAIR_TABLES);
     }
 
     private static boolean hasAutoRepair(Version version) {
@@ -72,11 +63,12 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
     /** Returns the fix for a change after which the nodes cannot start; empty for any other. */
     private String refusal(Version was, Version is) {
         // A tag such as 5.0 names the latest patch release.
-        boolean staysOn = hasRepairTables(after) && is.text().equals(was.major() + "." + was.minor());
-        if (hasRepairTables(before) && hasAutoRepair(was) && !hasAutoRepair(is) && !staysOn) {
+        boolean staysOn = AutoRepairRollout.isOn(after) && is.text().equals(was.major() + "." + was.minor());
+        if (AutoRepairRollout.isOn(before) && hasAutoRepair(was) && !hasAutoRepair(is) && !staysOn) {
             return "keep " + CassandraImage.FIRST_WITH_AUTO_REPAIR + " or later, or " + RESTORE + ": "
                     + CassandraConfig.REPAIR_TABLES
-                    + " has changed the schema tables";
+                    + " has changed the schema tables. If an upgrade has not reached that"
+                    + " rollout yet, statefulstack apply sees it, and can roll back";
         }
         if (was.major() > is.major()
                 && before.env(CassandraConfig.EXTRA_OPTIONS)

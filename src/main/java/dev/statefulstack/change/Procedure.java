@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
  */
 final class Procedure {
     private final List<Verdict> verdicts;
+    private final WithheldSettings withheld;
 
     /** The remedies of each object, by its document in the new version. */
     private final IdentityHashMap<Document, List<Remedy>> remedies = new IdentityHashMap<>();
@@ -50,9 +51,10 @@ final class Procedure {
     /** The instance labels of the objects that later turns apply, by file; an empty one for none. */
     private final Map<String, Set<String>> later;
 
-    private Procedure(List<Verdict> verdicts, Map<String, Set<String>> later) {
+    private Procedure(List<Verdict> verdicts, List<Document> manifests, Map<String, Set<String>> later) {
         this.later = later;
         this.verdicts = verdicts;
+        withheld = new WithheldSettings(verdicts, manifests);
     }
 
     /** The reasons not to apply the change, each with its fix. If there are any, they replace all other steps. */
@@ -75,8 +77,9 @@ final class Procedure {
      *
      * @param applied the documents of the new version that are new or differ
      */
-    static List<Step> steps(List<Verdict> verdicts, List<Document> applied, Map<String, Set<String>> later) {
-        return new Procedure(verdicts, later)
+    static List<Step> steps(
+            List<Verdict> verdicts, List<Document> applied, List<Document> manifests, Map<String, Set<String>> later) {
+        return new Procedure(verdicts, manifests, later)
                 .steps(applied).stream()
                         .map(step -> new Step(step.key(), step.title(), Action.distinct(step.actions())))
                         .toList();
@@ -121,12 +124,16 @@ final class Procedure {
         return steps;
     }
 
-    /** A completed Job runs again only if it is deleted. Its labels keep the rest of its file out of the apply. */
-    static Step rerun(Document job) {
+    /** Applies one object. Its labels keep the rest of its file out of the printed command. */
+    static Action applyAlone(Document object) {
         StringJoiner labels = new StringJoiner(",");
-        Nodes.strings(job.root(), "metadata", "labels").forEach((key, value) -> labels.add(key + "=" + value));
-        List<Action> commands = List.of(
-                Actions.delete(job, Flag.IF_PRESENT), Actions.apply(file(job), labels.toString(), List.of(job)));
+        Nodes.strings(object.root(), "metadata", "labels").forEach((key, value) -> labels.add(key + "=" + value));
+        return Actions.apply(file(object), labels.toString(), List.of(object));
+    }
+
+    /** A completed Job runs again only if it is deleted. */
+    static Step rerun(Document job) {
+        List<Action> commands = List.of(Actions.delete(job, Flag.IF_PRESENT), applyAlone(job));
         return new Step(
                 "rerun-job:" + job.name(),
                 "Delete " + job + " and apply it again, so that it reads the new values.",
@@ -283,8 +290,10 @@ final class Procedure {
                         checks.addAll(remedy.preconditions());
                     }
                 }
-                Action action = new Action(withoutLaterTurns(file, notes), null).requiring(List.copyOf(checks));
-                apply.add(deletesData ? action.deletingData() : action);
+                for (Operation.Apply part : withheld.split(withoutLaterTurns(file, notes), notes)) {
+                    Action action = new Action(part, null).requiring(List.copyOf(checks));
+                    apply.add(deletesData ? action.deletingData() : action);
+                }
             }
             List<Action> all = new ArrayList<>(stop);
             all.addAll(apply);

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.action.FieldValue;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.action.ShellLine;
+import dev.statefulstack.internal.model.action.Substitution;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,7 @@ public final class Remedy {
     private Applier.@Nullable Tool preventedBy;
     private @Nullable ProcedureKind procedure;
     private final List<Exclusion> exclusions = new ArrayList<>();
+    private @Nullable Substitution withheld;
     private boolean deletesData;
     private boolean deletesObject;
     private boolean keepsRisk;
@@ -231,6 +234,29 @@ public final class Remedy {
     public Remedy after(String key, String title, List<Action> commands) {
         after.add(new Step(key, title, commands));
         return this;
+    }
+
+    /**
+     * Keeps an irreversible setting out of a stack's rollout, and adds a second rollout with it, one StatefulSet at a time.
+     *
+     * @param off turns the setting off in the manifests
+     */
+    public Remedy secondRollout(String key, Function<Workload, String> title, Substitution off, List<Workload> sets) {
+        withheld = off;
+        for (Workload set : sets) {
+            Action apply = Actions.of(set, Procedure.applyAlone(set.document()).operation())
+                    .endingRollback()
+                    .pointOfNoReturn();
+            List<Action> rollout = set.isOnDelete() ? Actions.replace(set, set.pods()) : Actions.rolled(set);
+            after(key + ":" + set.name(), title.apply(set), Actions.concat(List.of(apply), rollout));
+        }
+        return this;
+    }
+
+    /** Returns null unless it has a {@link #secondRollout}. */
+    @Nullable
+    Substitution withheld() {
+        return withheld;
     }
 
     /** Adds {@link Preconditions} to the apply of the object, such as one that stops members. */

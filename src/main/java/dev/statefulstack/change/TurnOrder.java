@@ -118,8 +118,8 @@ final class TurnOrder {
         return turns;
     }
 
-    private static Turn turn(List<Verdict> verdicts, List<Document> applied, Map<String, Set<String>> later) {
-        List<Step> steps = Procedure.steps(verdicts, applied, later);
+    private Turn turn(List<Verdict> verdicts, List<Document> applied, Map<String, Set<String>> later) {
+        List<Step> steps = Procedure.steps(verdicts, applied, manifests, later);
         List<Document> objects = new ArrayList<>(applied);
         verdicts.stream().filter(each -> each.remedy().hasSteps()).forEach(each -> objects.add(object(each)));
         objects.addAll(changedBy(

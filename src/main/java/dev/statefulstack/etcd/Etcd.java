@@ -208,6 +208,7 @@ public final class Etcd {
                 .deletionRequires(Preconditions.ofServers(set.before(), isNoMember));
     }
 
+    /** While one member still runs the older version, the cluster keeps that version's format, and rejects a downgrade as needless. */
     private static Remedy downgrade(StatefulSetPair set) {
         Version was = Objects.requireNonNull(SPEC.version(set.before()));
         Version is = Objects.requireNonNull(SPEC.version(set.after()));
@@ -217,16 +218,18 @@ public final class Etcd {
         }
         Server now = SPEC.servers(set.after()).get(0);
         String pod = set.before().firstPod();
+        // A rollout reaches this pod last, and the etcdctl of 3.5 lacks the command.
         Action enable = Actions.of(set.before(), etcdctl(pod, now, "downgrade", "enable", series(is)))
-                .doneIf("downgrade job in progress");
+                .doneIf("downgrade job in progress|invalid downgrade target version|unknown command \"downgrade\"");
         Action await = Actions.of(
                         set.before(), etcdctl(pod, now, "endpoint", "status", "--cluster", "--write-out=table"))
+                .doneIf(STATUS_ROW + " *" + Pattern.quote(series(is) + "."))
                 .repeatedWhile(STATUS_ROW + "[^|]*\\| *+(?!" + Pattern.quote(series(is) + ".") + ")");
         return Remedy.steps()
                 .before(Remedy.MANUAL_BACKUP, SNAPSHOT, List.of())
                 .before(
                         "enable-downgrade",
-                        "Enable the downgrade. etcd supports one minor version at a time, from 3.6 on.",
+                        "Enable the downgrade, unless a member still runs " + series(is) + ".",
                         List.of(enable))
                 .before(
                         "await-storage-version",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraImage;
+import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchImage;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.Action;
@@ -12,6 +13,7 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.kafka.KafkaImage;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
+import dev.statefulstack.stack.Manifests;
 import dev.statefulstack.stack.ServerBase;
 import java.util.List;
 import java.util.Map;
@@ -109,8 +111,8 @@ class ServerVersionsTest {
             kafka         | 3.9.2   | 4.4.0   | flag    | kafka-metadata-version
             kafka         | 4.4.0   | 3.9.1   | risk    | kafka-image-older
             confluent     | 7.9.2   | 8.1.0   | flag    | kafka-metadata-version
-            cassandra     | 4.1.12  | 5.0.9   | applies | cassandra-format-changes upgrade-irreversible
-            cassandra     | 5.0.7   | 5.0.9   | applies | cassandra-format-changes upgrade-irreversible
+            cassandra     | 4.1.12  | 5.0.9   | flag    | cassandra-auto-repair-rollout cassandra-format-changes
+            cassandra     | 5.0.7   | 5.0.9   | flag    | cassandra-auto-repair-rollout cassandra-format-changes
             cassandra     | 5.0.9   | 5.0.8   | applies | ''
             cassandra     | 5.0.9   | 5.0.7   | refused | members-version-refused
             cassandra     | 5.0.9   | 4.1.12  | refused | members-version-refused
@@ -201,6 +203,35 @@ class ServerVersionsTest {
                                 yaml("kafka", "4.4.0", "example.com/server:2"))
                         .text())
                 .contains("image-change-unchecked", "still has version 4.4.0");
+    }
+
+    @Test
+    void thePrintedRolloutsOfCassandraLeaveOtherStacksAlone() {
+        CassandraStack ring = StatefulStack.cassandra("db").namespace("shop");
+        CassandraStack old = ring.image("cassandra:4.1.12");
+        CassandraStack other = StatefulStack.cassandra("other").namespace("shop");
+        assertThat(applies(between(
+                        Manifests.of(old, other).yaml(),
+                        Manifests.of(ring, other).yaml())))
+                .satisfiesExactly(
+                        first -> assertThat(first)
+                                .contains("cat new.yaml | sed ", "enable=false/g")
+                                .endsWith("instance=db"),
+                        second -> assertThat(second)
+                                .startsWith("kubectl apply -f new.yaml -l ")
+                                .contains("instance=db,"));
+        CassandraStack namesake = ring.namespace("other");
+        assertThat(applies(between(
+                        Manifests.of(old, namesake).yaml(),
+                        Manifests.of(ring, namesake).yaml())))
+                .noneMatch(command -> command.contains("sed "));
+    }
+
+    private static List<String> applies(Change change) {
+        return change.steps().stream()
+                .flatMap(step -> step.commands().stream())
+                .filter(command -> command.contains("kubectl apply"))
+                .toList();
     }
 
     @Test

@@ -144,6 +144,10 @@ class FaultSweepTest {
                                 SAVED_DB.image("timescale/timescaledb-ha:pg17.12-ts2.32.1-oss")
                                         .yaml(),
                                 SAVED_DB.yaml()),
+                        apply(
+                                "Cassandra upgrade",
+                                RING.image("cassandra:4.1.12").yaml(),
+                                RING.yaml()),
                         apply("Kafka upgrade", KAFKA.image("apache/kafka:4.3.1").yaml(), KAFKA.yaml()),
                         apply(
                                 "backup before an upgrade",

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** What an {@link Action} does. {@link ShellLine} prints each kind for {@code plan}, and {@code apply} runs it. */
 @Internal
@@ -77,8 +78,17 @@ public sealed interface Operation {
      * @param source the file or kustomization that has them; empty if they came from standard input, or cannot be selected
      * @param selector of labels; empty for the whole source
      * @param documents those that are new or differ
+     * @param substitution how the documents differ from the source; null if they do not
      */
-    record Apply(String source, String selector, List<Document> documents) implements Operation {
+    record Apply(
+            String source,
+            String selector,
+            List<Document> documents,
+            @Nullable Substitution substitution) implements Operation {
+        public Apply(String source, String selector, List<Document> documents) {
+            this(source, selector, documents, null);
+        }
+
         public Apply {
             documents = List.copyOf(documents);
         }

@@ -113,25 +113,28 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
         String only = apply.selector().isEmpty() ? "" : " -l " + KubectlText.word(apply.selector());
         Kustomized kustomized =
                 apply.documents().isEmpty() ? null : apply.documents().get(0).kustomized();
+        Substitution substitution = apply.substitution();
+        String filter = substitution == null ? "" : substitution.filter() + " | ";
         if (kustomized != null) {
-            return kustomization(kustomized, only);
+            return kustomization(kustomized, filter, only);
         }
         // A revision's files are in no folder; their names have a colon, behind more than a drive's letter.
-        return apply.source().indexOf(':') > 1
-                ? "git show " + source + " | " + program() + " apply -f -" + only
+        boolean isRevision = apply.source().indexOf(':') > 1;
+        return isRevision || substitution != null
+                ? (isRevision ? "git show " : "cat ") + source + " | " + filter + program() + " apply -f -" + only
                 : program() + " apply -f " + source + only;
     }
 
     /** Kustomize cannot read a git revision, so that is unpacked first. */
-    private String kustomization(Kustomized kustomized, String only) {
+    private String kustomization(Kustomized kustomized, String filter, String only) {
         String folder = kustomized.folder();
         int colon = folder.indexOf(':');
         boolean isRevision = colon > 1;
         String place =
                 isRevision ? "\"$d\"" + KubectlText.word("/" + folder.substring(colon + 1)) : KubectlText.word(folder);
-        String apply = kustomized.isUnrestricted()
-                ? "kubectl kustomize --load-restrictor=LoadRestrictionsNone " + place + " | " + program()
-                        + " apply -f -"
+        String flag = kustomized.isUnrestricted() ? "--load-restrictor=LoadRestrictionsNone " : "";
+        String apply = kustomized.isUnrestricted() || !filter.isEmpty()
+                ? "kubectl kustomize " + flag + place + " | " + filter + program() + " apply -f -"
                 : program() + " apply -k " + place;
         if (!isRevision) {
             return apply + only;

@@ -1,0 +1,73 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Substitution;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Labels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/** Keeps the settings of each {@link Remedy#secondRollout} out of the first apply. */
+final class WithheldSettings {
+    private final Map<String, Substitution> byStack = new TreeMap<>();
+
+    private final List<Document> manifests;
+
+    WithheldSettings(List<Verdict> verdicts, List<Document> manifests) {
+        this.manifests = manifests;
+        for (Verdict verdict : verdicts) {
+            Substitution substitution = verdict.remedy().withheld();
+            if (substitution != null) {
+                byStack.put(verdict.stackId(), substitution);
+            }
+        }
+    }
+
+    /** Returns a separate apply for each such stack, after one for the rest: other stacks of the file must keep the setting. */
+    List<Operation.Apply> split(Operation.Apply file, Set<String> notes) {
+        List<Operation.Apply> parts = new ArrayList<>();
+        List<Document> rest = new ArrayList<>(file.documents());
+        StringJoiner instances = new StringJoiner(",");
+        byStack.forEach((stack, substitution) -> {
+            List<Document> own =
+                    rest.stream().filter(each -> each.stackId().equals(stack)).toList();
+            if (!Workload.statefulSetsIn(own).isEmpty()) {
+                String instance = TurnOrder.instance(own.get(0));
+                instances.add(instance);
+                String source = hasNamesake(own.get(0)) ? "" : file.source();
+                notes.add("This rollout has " + substitution.replacement()
+                        + (source.isEmpty() ? ", which statefulstack apply sets." : "."));
+                rest.removeAll(own);
+                parts.add(new Operation.Apply(
+                        source,
+                        narrowed(file, "=" + instance),
+                        own.stream().map(substitution::in).toList(),
+                        substitution));
+            }
+        });
+        if (parts.isEmpty()) {
+            return List.of(file);
+        }
+        if (!rest.isEmpty()) {
+            parts.add(0, new Operation.Apply(file.source(), narrowed(file, " notin (" + instances + ")"), rest));
+        }
+        return parts;
+    }
+
+    /** A label selector cannot exclude a stack of the same name in another namespace, so no command is printed then. */
+    private boolean hasNamesake(Document object) {
+        return manifests.stream()
+                .anyMatch(each -> each.stack().equals(object.stack())
+                        && !each.namespace().equals(object.namespace())
+                        && Procedure.file(each).equals(Procedure.file(object)));
+    }
+
+    private static String narrowed(Operation.Apply file, String condition) {
+        return (file.selector().isEmpty() ? "" : file.selector() + ",") + Labels.INSTANCE + condition;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.statefulstack.internal.model.action;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.tree.ListNode;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.ScalarNode;
+
+/** Replaces a word in manifests while they are applied. Both words consist of letters, digits and {@code .=-}. */
+@Internal
+public record Substitution(String word, String replacement) {
+    /** Returns a copy with the replacement in all values. */
+    public Document in(Document document) {
+        return new Document(
+                (MapNode) in(document.root()), document.origin(), document.namespace(), document.kustomized());
+    }
+
+    private Node in(Node node) {
+        if (node instanceof MapNode map) {
+            return new MapNode(
+                    map.entries().stream()
+                            .map(entry -> new MapNode.Entry(entry.key(), in(entry.value())))
+                            .toList(),
+                    map.position());
+        } else if (node instanceof ListNode list) {
+            return new ListNode(list.items().stream().map(this::in).toList(), list.position());
+        }
+        return node instanceof ScalarNode scalar && scalar.text().contains(word)
+                ? ScalarNode.string(scalar.text().replace(word, replacement))
+                : node;
+    }
+
+    /** Returns the shell filter with the same effect. */
+    String filter() {
+        return "sed " + KubectlText.word("s/" + word + "/" + replacement + "/g");
+    }
+}
