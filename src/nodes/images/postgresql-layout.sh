@@ -1,4 +1,4 @@
-# What postgresql.sh and postgresql-older.sh share: the user, folders, variables and stop signal of timescale/timescaledb-docker-ha's Dockerfile.
+# What PostgreSQL's images share: the user, folders, variables and stop signal of timescale/timescaledb-docker-ha's Dockerfile.
 # shellcheck disable=SC2154
 reads "$here/images/postgresql-layout.sh"
 
@@ -24,10 +24,19 @@ postgresql() {
   programs="PATH=/usr/lib/postgresql/$2/bin:$path"
 }
 
+# Upstream's images have the current Patroni. Debian's 4.0.7 cannot log in to a current etcd.
+current_patroni() {
+  patroni=4.1.5
+  once "$cache/patroni-$patroni" python3 -m pip install --quiet --no-deps --no-compile --target . "patroni==$patroni"
+  rm -r server/usr/lib/python3/dist-packages/patroni
+  cp -a "$cache/patroni-$patroni/patroni" server/usr/lib/python3/dist-packages
+}
+
+# postgresql_image [VARIABLE=VALUE]
 postgresql_image() {
   # Python cannot keep compiled files in a read-only image, and would compile them at each start.
   chroot server /usr/bin/python3 -m compileall -q --invalidation-mode unchecked-hash /usr/lib >/dev/null || true
   image "timescale/timescaledb-ha:pg$version-patroni$patroni" '"Env":["'"$programs"'","PGDATA=/home/postgres/pgdata/data",
     "LC_ALL=C.UTF-8","LANG=C.UTF-8","PAGER=","PGBACKREST_CONFIG=/home/postgres/pgdata/backup/pgbackrest.conf",
-    "PGBACKREST_STANZA=poddb"],"User":"postgres","WorkingDir":"/home/postgres","StopSignal":"SIGINT","Cmd":["postgres"]' server
+    "PGBACKREST_STANZA=poddb"'"${1:+,\"$1\"}"'],"User":"postgres","WorkingDir":"/home/postgres","StopSignal":"SIGINT","Cmd":["postgres"]' server
 }
