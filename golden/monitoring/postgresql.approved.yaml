@@ -84,7 +84,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: postgresql-config-b87abc65ca
+  name: postgresql-config-0dffe8ac3e
   namespace: production
   labels:
     app.kubernetes.io/instance: postgresql
@@ -103,7 +103,6 @@ data:
     [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
     psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
       PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
-    SET statement_timeout = 0;
     -- The owner of the database may have functions with the same names.
     SET search_path = pg_catalog;
     CREATE TEMP VIEW stale AS
@@ -132,6 +131,7 @@ data:
     MEMBERS = Path("/etc/statefulstack/members/hosts")
     ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
     STOP_SIGNALS = signal.SIGINT, signal.SIGTERM
+    NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }'"""], text=True)
 
 
     def say(text):
@@ -163,10 +163,12 @@ data:
             write(RUN / name, text)
         address = host(os.environ["POD_IP"])
         config = dict(STACK["patroni"], name=NAME)
-        # An empty member that founds a cluster would lock out those with data.
+        # An empty member that bootstraps a cluster would lock out those with data.
         if NAME == STACK["founder"] or (DATA / "PG_VERSION").exists():
             shared = json.loads(json.dumps(STACK["shared"]), object_hook=lambda part: {k: v for k, v in part.items() if v is not None})
-            config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
+            # initdb does not read the server's parameters, and would try the node's huge pages. Its option came with 16.
+            pages = [{"set": "huge_pages=off"}] if "--set" in run("initdb", "--help").stdout else []
+            config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums", *pages]}
         # Patroni never runs initdb with this tag, and still copies a primary. It reads bootstrap.dcs only at its start.
         config["tags"] = {"nofailover": is_held}
         both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
@@ -185,7 +187,7 @@ data:
 
 
     def share():
-        """Patroni reads these settings from its file only at the founding, and from its store ever after."""
+        """Patroni reads these settings from its file only at the bootstrap, and from its store ever after."""
         shared = json.dumps(STACK["shared"])
         return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
 
@@ -193,10 +195,10 @@ data:
     def sql(script, **values):
         """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
         quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s statement_timeout=0 search_path=pg_catalog")
+                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog")
         script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
         done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
-                   PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
+                   PGOPTIONS=NO_TIMEOUTS + " ".join("-c " + each for each in quiet.split()), **values)
         if done.returncode:
             raise RuntimeError(done.stderr.strip())
 
@@ -346,6 +348,11 @@ data:
             if not server.startswith(was):
                 sys.exit("The data directory was initialized by PostgreSQL version %s, and the image has %s" % (was, server))
             (DATA / "postmaster.pid").unlink(missing_ok=True)
+            # A killed pg_upgrade leaves the old cluster disabled. It is safe to use until the upgrade has renamed data.new.
+            control = DATA / "global/pg_control"
+            if DATA.with_name("data.new").exists() and control.with_suffix(".old").exists() and not control.exists():
+                say("rolling back an interrupted pg_upgrade")
+                control.with_suffix(".old").rename(control)
             # Bitnami's images keep these elsewhere.
             for name in "postgresql.conf", "pg_hba.conf", "pg_ident.conf":
                 (DATA / name).touch()
@@ -411,8 +418,9 @@ data:
 
     main()
   etc.patroni.primary.sh: |
-    # Runs psql, pg_dump or another client as postgres at the primary, from any member.
+    # Runs psql, pg_dump or another client as postgres at the primary, from any member. The server's timeouts do not apply.
     set -e
+    export PGOPTIONS="$(postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }')${PGOPTIONS-}"
     if [ "$(psql -XAtc 'SELECT pg_is_in_recovery()' 2>/dev/null)" != f ]; then
       PGHOST=$(patronictl dsn --role primary | sed -n 's/^host=\([^ ]*\).*/\1/p')
       PGPASSWORD=$(cat /etc/patroni/password-0/*)
@@ -682,7 +690,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: postgresql-patroni
       annotations:
-        statefulstack.dev/config-checksum: b87abc65ca366c09b640289e760eb64ce7607dc70fed29ff94e2086e293f57d0
+        statefulstack.dev/config-checksum: "0dffe8ac3e2f01e2deda0fe99fe07f36b7b5af32a087e9ee97f85981920314d0"
     spec:
       terminationGracePeriodSeconds: 120
       serviceAccountName: postgresql
@@ -804,7 +812,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: postgresql-config-b87abc65ca
+          name: postgresql-config-0dffe8ac3e
       - name: secret-etc-patroni-tls
         secret:
           secretName: postgresql-tls

@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-6a6ad3a680
+  name: shop-config-694432b0d4
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -110,7 +110,6 @@ data:
     [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
     psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
       PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
-    SET statement_timeout = 0;
     -- The owner of the database may have functions with the same names.
     SET search_path = pg_catalog;
     CREATE TEMP VIEW stale AS
@@ -140,6 +139,7 @@ data:
     MEMBERS = Path("/etc/statefulstack/members/hosts")
     ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
     STOP_SIGNALS = signal.SIGINT, signal.SIGTERM
+    NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }'"""], text=True)
 
 
     def say(text):
@@ -171,10 +171,12 @@ data:
             write(RUN / name, text)
         address = host(os.environ["POD_IP"])
         config = dict(STACK["patroni"], name=NAME)
-        # An empty member that founds a cluster would lock out those with data.
+        # An empty member that bootstraps a cluster would lock out those with data.
         if NAME == STACK["founder"] or (DATA / "PG_VERSION").exists():
             shared = json.loads(json.dumps(STACK["shared"]), object_hook=lambda part: {k: v for k, v in part.items() if v is not None})
-            config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
+            # initdb does not read the server's parameters, and would try the node's huge pages. Its option came with 16.
+            pages = [{"set": "huge_pages=off"}] if "--set" in run("initdb", "--help").stdout else []
+            config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums", *pages]}
         # Patroni never runs initdb with this tag, and still copies a primary. It reads bootstrap.dcs only at its start.
         config["tags"] = {"nofailover": is_held}
         both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
@@ -193,7 +195,7 @@ data:
 
 
     def share():
-        """Patroni reads these settings from its file only at the founding, and from its store ever after."""
+        """Patroni reads these settings from its file only at the bootstrap, and from its store ever after."""
         shared = json.dumps(STACK["shared"])
         return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
 
@@ -201,10 +203,10 @@ data:
     def sql(script, **values):
         """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
         quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s statement_timeout=0 search_path=pg_catalog")
+                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog")
         script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
         done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
-                   PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
+                   PGOPTIONS=NO_TIMEOUTS + " ".join("-c " + each for each in quiet.split()), **values)
         if done.returncode:
             raise RuntimeError(done.stderr.strip())
 
@@ -354,6 +356,11 @@ data:
             if not server.startswith(was):
                 sys.exit("The data directory was initialized by PostgreSQL version %s, and the image has %s" % (was, server))
             (DATA / "postmaster.pid").unlink(missing_ok=True)
+            # A killed pg_upgrade leaves the old cluster disabled. It is safe to use until the upgrade has renamed data.new.
+            control = DATA / "global/pg_control"
+            if DATA.with_name("data.new").exists() and control.with_suffix(".old").exists() and not control.exists():
+                say("rolling back an interrupted pg_upgrade")
+                control.with_suffix(".old").rename(control)
             # Bitnami's images keep these elsewhere.
             for name in "postgresql.conf", "pg_hba.conf", "pg_ident.conf":
                 (DATA / name).touch()
@@ -466,8 +473,9 @@ data:
             )
         return config
   etc.patroni.primary.sh: |
-    # Runs psql, pg_dump or another client as postgres at the primary, from any member.
+    # Runs psql, pg_dump or another client as postgres at the primary, from any member. The server's timeouts do not apply.
     set -e
+    export PGOPTIONS="$(postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }')${PGOPTIONS-}"
     if [ "$(psql -XAtc 'SELECT pg_is_in_recovery()' 2>/dev/null)" != f ]; then
       PGHOST=$(patronictl dsn --role primary | sed -n 's/^host=\([^ ]*\).*/\1/p')
       PGPASSWORD=$(cat /etc/patroni/password-0/*)
@@ -578,7 +586,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-pooler-config-120cf09b60
+  name: shop-pooler-config-154eb29e8b
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -638,6 +646,7 @@ data:
     RUN, PASSWORD, TLS = Path("/var/run/postgresql"), Path("/etc/statefulstack/pooler/password"), Path("/etc/patroni/tls")
     # Over its socket, PgBouncer admits this user without a password, if the client has its user ID.
     CONSOLE = "host=/var/run/postgresql port=6432 user=pgbouncer dbname=pgbouncer"
+    PRIMARY = "dbname=postgres connect_timeout=3 options=-cstatement_timeout=0"
     # By the command that shows them: the labels, and each metric's name, column and factor. Source: pgbouncer/pgbouncer doc/usage.md.
     METRICS = {
         "pools": (
@@ -737,7 +746,7 @@ data:
                     write_users(current[0])
                     os.kill(pid, signal.SIGHUP)
                     secrets = current
-                server = query("dbname=postgres connect_timeout=3", "SELECT inet_server_addr(), pg_is_in_recovery()", secrets[0])
+                server = query(PRIMARY, "SELECT inet_server_addr(), pg_is_in_recovery()", secrets[0])
                 if server != known:
                     say("the primary's Service leads to " + server[0]["inet_server_addr"])
                     query(CONSOLE, "RECONNECT")
@@ -840,9 +849,10 @@ data:
     CLOSED = "statefulstack:closed"
     # Database owners can set other defaults, or define functions with the names of built-in ones. No log shows a statement.
     SESSION = (
-        "search_path=pg_catalog role=none default_transaction_read_only=off statement_timeout=0 lock_timeout=5s log_statement=none"
+        "search_path=pg_catalog role=none default_transaction_read_only=off lock_timeout=5s log_statement=none"
         " log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none pg_stat_statements.track_utility=off"
     )
+    NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }'"""], text=True)
     # The variables of the Job have the address. A dead node closes no connection.
     CONNECTION = "connect_timeout=5 keepalives_idle=10 keepalives_interval=5 tcp_user_timeout=30000"
     # The privileges of a grant, by the kind of object.
@@ -942,7 +952,7 @@ data:
                     **os.environ,
                     "PGDATABASE": database,
                     "PGPASSWORD": read_secret(self.state["adminPassword"]),
-                    "PGOPTIONS": " ".join("-c " + setting for setting in SESSION.split()),
+                    "PGOPTIONS": NO_TIMEOUTS + " ".join("-c " + setting for setting in SESSION.split()),
                     "PGCLIENTENCODING": "UTF8",
                     **variables,
                 },
@@ -1596,7 +1606,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "6a6ad3a68060861fc1f33e998dcd592a0db544b0cb2c70950bee56c10de04ac8"
+        statefulstack.dev/config-checksum: "694432b0d4e73fc64949c3fd22af14c66fd4fc80a82330bea1f7d1f9cfd9e3e0"
     spec:
       terminationGracePeriodSeconds: 120
       serviceAccountName: shop
@@ -1728,7 +1738,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: shop-config-6a6ad3a680
+          name: shop-config-694432b0d4
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -1825,7 +1835,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: postgresql
       annotations:
-        statefulstack.dev/config-checksum: "120cf09b6098770f7d9721e9cce8f949e3b7707032146c5900f70237bdef913c"
+        statefulstack.dev/config-checksum: "154eb29e8bb4201e43848021a96e670050846e2cca4c7805c84b7de084f312b5"
     spec:
       terminationGracePeriodSeconds: 60
       serviceAccountName: shop
@@ -1835,6 +1845,9 @@ spec:
       - name: shop-pooler
         image: timescale/timescaledb-ha:pg18.7-ts2.32.1-oss
         command:
+        - sh
+        - -c
+        - "[ `ulimit -Sn` -ge 65536 ] || ulimit -Sn 65536 2>/dev/null || ulimit -Sn `ulimit -Hn`; exec \"$0\" \"$@\""
         - python3
         - /etc/pooler/pooler.py
         ports:
@@ -1910,7 +1923,7 @@ spec:
           sizeLimit: 1Mi
       - name: config
         configMap:
-          name: shop-pooler-config-120cf09b60
+          name: shop-pooler-config-154eb29e8b
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls

@@ -2,7 +2,9 @@
 # pgBackRest stores full backups and the WAL. Each history is a stanza: the system identifier, or the name that a restore has
 # written into the data directory. So a restored copy never archives into the stanza of its source.
 volume=@{volume} data=@{volume}/data
-export PGUSER=postgres
+# pgBackRest's session is idle while it copies the files.
+PGOPTIONS=$(@{no-timeouts})
+export PGUSER=postgres PGOPTIONS
 
 backrest() {
   # The default image sets these two for its own use.
@@ -225,7 +227,7 @@ recover() {
 
 # Removes the source's passwords before any client can connect. The primary and the reconcile Job set those of this stack.
 disable_logins() {
-  PGOPTIONS='-c default_transaction_read_only=off -c role=none -c search_path=pg_catalog -c statement_timeout=0' \
+  PGOPTIONS="$PGOPTIONS -c default_transaction_read_only=off -c role=none -c search_path=pg_catalog" \
     psql -Xq -h "$tmp" -p 5432 -v ON_ERROR_STOP=1 postgres >"$tmp/log" 2>&1 <<'END' || fail "cannot disable the source's logins: $(cat "$tmp/log")"
 SELECT format('ALTER ROLE %I PASSWORD NULL', rolname) FROM pg_roles WHERE rolname IN ('postgres', 'standby') \gexec
 SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname) FROM pg_roles

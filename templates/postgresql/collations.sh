@@ -3,7 +3,6 @@ set -eo pipefail
 [ "${1:-}" = at-primary ] || exec sh /etc/patroni/primary.sh bash "$0" at-primary
 psql -XAt0 -c 'SELECT datname FROM pg_database WHERE datallowconn' | while IFS= read -r -d '' name; do
   PGDATABASE=$name psql -Xq -v ON_ERROR_STOP=1 <<'SQL'
-SET statement_timeout = 0;
 -- The owner of the database may have functions with the same names.
 SET search_path = pg_catalog;
 CREATE TEMP VIEW stale AS

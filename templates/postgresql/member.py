@@ -12,6 +12,7 @@ RUN = CONFIG.parent
 MEMBERS = Path("@{members}")
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 STOP_SIGNALS = signal.SIGINT, signal.SIGTERM
+NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """@{no-timeouts}"""], text=True)
 
 
 def say(text):
@@ -43,10 +44,12 @@ def configure(passwords, certificate, is_held):
         write(RUN / name, text)
     address = host(os.environ["POD_IP"])
     config = dict(STACK["patroni"], name=NAME)
-    # An empty member that founds a cluster would lock out those with data.
+    # An empty member that bootstraps a cluster would lock out those with data.
     if NAME == STACK["founder"] or (DATA / "PG_VERSION").exists():
         shared = json.loads(json.dumps(STACK["shared"]), object_hook=lambda part: {k: v for k, v in part.items() if v is not None})
-        config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums"]}
+        # initdb does not read the server's parameters, and would try the node's huge pages. Its option came with 16.
+        pages = [{"set": "huge_pages=off"}] if "--set" in run("initdb", "--help").stdout else []
+        config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums", *pages]}
     # Patroni never runs initdb with this tag, and still copies a primary. It reads bootstrap.dcs only at its start.
     config["tags"] = {"nofailover": is_held}
     both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
@@ -65,7 +68,7 @@ def configure(passwords, certificate, is_held):
 
 
 def share():
-    """Patroni reads these settings from its file only at the founding, and from its store ever after."""
+    """Patroni reads these settings from its file only at the bootstrap, and from its store ever after."""
     shared = json.dumps(STACK["shared"])
     return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
 
@@ -73,10 +76,10 @@ def share():
 def sql(script, **values):
     """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
     quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-             " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s statement_timeout=0 search_path=pg_catalog")
+             " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog")
     script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
     done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
-               PGOPTIONS=" ".join("-c " + each for each in quiet.split()), **values)
+               PGOPTIONS=NO_TIMEOUTS + " ".join("-c " + each for each in quiet.split()), **values)
     if done.returncode:
         raise RuntimeError(done.stderr.strip())
 
@@ -226,6 +229,11 @@ def prepare_volume():
         if not server.startswith(was):
             sys.exit("The data directory was initialized by PostgreSQL version %s, and the image has %s" % (was, server))
         (DATA / "postmaster.pid").unlink(missing_ok=True)
+        # A killed pg_upgrade leaves the old cluster disabled. It is safe to use until the upgrade has renamed data.new.
+        control = DATA / "global/pg_control"
+        if DATA.with_name("data.new").exists() and control.with_suffix(".old").exists() and not control.exists():
+            say("rolling back an interrupted pg_upgrade")
+            control.with_suffix(".old").rename(control)
         # Bitnami's images keep these elsewhere.
         for name in "postgresql.conf", "pg_hba.conf", "pg_ident.conf":
             (DATA / name).touch()

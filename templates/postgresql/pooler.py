@@ -15,6 +15,7 @@ CONFIG = Path(__file__).with_name("pgbouncer.ini")
 RUN, PASSWORD, TLS = Path("@{run}"), Path("@{password-file}"), Path("@{tls}")
 # Over its socket, PgBouncer admits this user without a password, if the client has its user ID.
 CONSOLE = "host=@{run} port=@{port} user=pgbouncer dbname=pgbouncer"
+PRIMARY = "dbname=postgres connect_timeout=3 options=-cstatement_timeout=0"
 # By the command that shows them: the labels, and each metric's name, column and factor. Source: pgbouncer/pgbouncer doc/usage.md.
 METRICS = {
     "pools": (
@@ -114,7 +115,7 @@ def watch(pid: int, secrets: tuple[str, list[bytes]]) -> None:
                 write_users(current[0])
                 os.kill(pid, signal.SIGHUP)
                 secrets = current
-            server = query("dbname=postgres connect_timeout=3", "SELECT inet_server_addr(), pg_is_in_recovery()", secrets[0])
+            server = query(PRIMARY, "SELECT inet_server_addr(), pg_is_in_recovery()", secrets[0])
             if server != known:
                 say("the primary's Service leads to " + server[0]["inet_server_addr"])
                 query(CONSOLE, "RECONNECT")

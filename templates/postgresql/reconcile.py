@@ -20,9 +20,10 @@ MARK = "managed by statefulstack"
 CLOSED = "statefulstack:closed"
 # Database owners can set other defaults, or define functions with the names of built-in ones. No log shows a statement.
 SESSION = (
-    "search_path=pg_catalog role=none default_transaction_read_only=off statement_timeout=0 lock_timeout=5s log_statement=none"
+    "search_path=pg_catalog role=none default_transaction_read_only=off lock_timeout=5s log_statement=none"
     " log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none pg_stat_statements.track_utility=off"
 )
+NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """@{no-timeouts}"""], text=True)
 # The variables of the Job have the address. A dead node closes no connection.
 CONNECTION = "connect_timeout=5 keepalives_idle=10 keepalives_interval=5 tcp_user_timeout=30000"
 # The privileges of a grant, by the kind of object.
@@ -122,7 +123,7 @@ class Reconciler:
                 **os.environ,
                 "PGDATABASE": database,
                 "PGPASSWORD": read_secret(self.state["adminPassword"]),
-                "PGOPTIONS": " ".join("-c " + setting for setting in SESSION.split()),
+                "PGOPTIONS": NO_TIMEOUTS + " ".join("-c " + setting for setting in SESSION.split()),
                 "PGCLIENTENCODING": "UTF8",
                 **variables,
             },

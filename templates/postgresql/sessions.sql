@@ -1,3 +1,4 @@
+SET statement_timeout = 0;
 SELECT 'sessions',
   current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
     - coalesce(current_setting('reserved_connections', true)::int, 0)

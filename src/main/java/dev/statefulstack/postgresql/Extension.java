@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import java.util.stream.Collectors;
 import dev.statefulstack.stack.Options;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -41,9 +42,10 @@ record Extension(String database, String name) {
         };
     }
 
-    /** Returns the value of {@link #PRELOAD}: that of {@code config} as it is, followed by the libraries that it lacks. */
+    /** Returns the value of {@link #PRELOAD}: that of {@code config}, followed by the libraries that it lacks. */
     static String preloaded(Options options) {
-        String custom = PostgreSqlConfig.custom(options).getOrDefault(PRELOAD, "");
+        // With an empty item, PostgreSQL would load no library at all.
+String custom = Arrays.stream(PostgreSqlConfig.custom(options).getOrDefault(PRELOAD, "").split(",", -1)).filter(item -> !item.isBlank()).collect(Collectors.joining(","));
         List<String> listed = librariesIn(custom);
         // By name, so that the same extension in another database restarts no pod.
         List<String> missing = of(options).stream()

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ExtensionValidator extends ChecksBase {
     private static final String SOURCE = "timescale/timescaledb-docker-ha Dockerfile";
     static final Rule UNKNOWN =
-            Rule.error("postgres-extension-unknown", "the Job that creates the extension would fail", SOURCE);
+            Rule.warning("postgres-extension-unknown", "the Job that creates the extension would fail", SOURCE);
     static final Rule UNKNOWN_LIBRARY =
             Rule.warning("postgres-library-unknown", "PostgreSQL does not start without a preloaded library", SOURCE);
     static final Rule NO_DATABASE = Rule.warning(
@@ -35,9 +35,9 @@ final class ExtensionValidator extends ChecksBase {
             pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc tcn tsm_system_rows tsm_system_time
             unaccent uuid-ossp xml2 plperl plperlu bool_plperl bool_plperlu hstore_plperl hstore_plperlu jsonb_plperl
             jsonb_plperlu plpython3u hstore_plpython3u jsonb_plpython3u ltree_plpython3u
-            address_standardizer address_standardizer_data_us ai h3 h3_postgis hll hypopg logerrors orafce pg_auth_mon
-            pg_cron pg_qualstats pg_repack pg_stat_kcache pgaudit pglogical pglogical_origin pgpcre pgq pgrouting pgtap
-            pldbgapi postgis postgis_raster postgis_sfcgal postgis_tiger_geocoder postgis_topology rum semver timescaledb
+            address_standardizer address_standardizer_data_us h3 h3_postgis hll hypopg logerrors orafce pg_auth_mon
+            pg_cron pg_qualstats pg_repack pg_stat_kcache pg_uuidv7 pgaudit pglogical pglogical_origin pgpcre pgq pgrouting pgtap
+            pldbgapi postgis postgis_raster postgis_sfcgal postgis_tiger_geocoder postgis_topology roaringbitmap rum semver timescaledb
             unit vchord vector vectorscale
             """;
 

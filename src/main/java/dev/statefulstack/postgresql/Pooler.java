@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.plan.OpenFiles;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
@@ -83,7 +84,7 @@ record Pooler(Settings settings) {
                 .port("pooler-metrics", METRICS_PORT, Port.Role.METRICS)
                 .file(FOLDER + "pooler.py", script)
                 .file(FOLDER + "pgbouncer.ini", configuration())
-                .command("python3", FOLDER + "pooler.py")
+                .command(OpenFiles.raisedFor("python3", FOLDER + "pooler.py"))
                 .env("POD_IP", Env.Self.ADDRESS)
                 .env("PGHOST", primary())
                 .env("PGUSER", USER)

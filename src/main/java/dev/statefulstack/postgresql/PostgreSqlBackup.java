@@ -41,7 +41,7 @@ final class PostgreSqlBackup {
         files.put(
                 BackupMethod.SCRIPT,
                 Template.load("postgresql/backup.sh")
-                        .fill(
+                        .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, 
                                 "volume",
                                 Patroni.VOLUME,
                                 "socket",

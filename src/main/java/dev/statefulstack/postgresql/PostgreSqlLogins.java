@@ -48,6 +48,8 @@ final class PostgreSqlLogins {
 
     private static final String PROGRAM = "reconcile.py";
 
+    
+
     static final String STATE = "state.json";
 
     static final OwnedData DATABASES = new OwnedData(
@@ -94,7 +96,7 @@ final class PostgreSqlLogins {
             return null;
         }
         Map<String, String> files = new TreeMap<>();
-        files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill());
+        files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS));
         files.put(STATE, state());
         return new DesiredState(
                 client(plan.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
@@ -148,15 +150,15 @@ final class PostgreSqlLogins {
                 locales,
                 "closesAll",
                 mode.restrictsAccess());
-
-        state.put("pooler", Pooler.isIn(settings) ? Json.object(Pooler.USER, Pooler.PASSWORD) : Json.object());
-        state.put(
-                "extensions",
-                Extension.of(settings.options()).stream()
-                        .map(each ->
-                                Json.object("in", each.database(), "name", each.name(), "libraries", each.libraries()))
-                        .toList());
-        return Json.write(state);
+        
+            state.put("pooler", Pooler.isIn(settings) ? Json.object(Pooler.USER, Pooler.PASSWORD) : Json.object());
+            state.put(
+                    "extensions",
+                    Extension.of(settings.options()).stream()
+                            .map(each -> Json.object(
+                                    "in", each.database(), "name", each.name(), "libraries", each.libraries()))
+                            .toList());
+return Json.write(state);
     }
 
     private AdminClient client(Group members) {

@@ -3,6 +3,7 @@ package dev.statefulstack.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.plan.ClientView;
 import java.util.stream.Stream;
@@ -56,6 +57,8 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.extension("postgres", "pg_partman"), "custom image"),
                 Arguments.of(SHOP.extension("postgres", "pg_stat_monitor"), "PostgreSQL 18 has no"),
                 Arguments.of(SHOP.extension("postgres", ""), "no name"),
+Arguments.of(SHOP.extension("postgres", "ai"), "has no 'ai'"),
+Arguments.of(SHOP.extension("postgres", "auto_explain"), ".config(\"shared_preload_libraries\", \"auto_explain\")"),
                 Arguments.of(SHOP.login("orders").extension("order", "vector"), "did you mean orders?"),
                 Arguments.of(
                         SHOP.login("a").extension("postgres", "pg_cron").extension("a", "pg_cron"),
@@ -125,7 +128,21 @@ class PostgreSqlOptionsTest {
                         "\"max_slot_wal_keep_size\": \"25600MB\"");
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(strings = {"auto_explain", "auto_explain,", ", ,auto_explain"})
+void aStrayCommaUnloadsNoLibrary(String libraries) {
+PostgreSqlStack stack = SHOP.config("shared_preload_libraries", libraries);
+assertThat(stack.yaml()).contains("libraries\": \"auto_explain\"");
+assertThat(stack.extension("postgres", "pgaudit").yaml()).contains("libraries\": \"auto_explain,pgaudit\"");
+}
+
+@Test
+void theImageMayHaveExtensionsThatTheListLacks() {
+assertThat(SHOP.extension("postgres", "pg_uuidv7").extension("postgres", "roaringbitmap").findings()).isEmpty();
+assertThat(SHOP.extension("postgres", "pg_partman").yaml()).contains("pg_partman");
+}
+
+@Test
     void clientsGetUrls() {
         assertThat(SHOP.clientView().jdbcUrl("a b/c"))
                 .isEqualTo(
