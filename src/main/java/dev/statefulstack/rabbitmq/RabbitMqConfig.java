@@ -163,7 +163,8 @@ final class RabbitMqConfig {
             lines.put("total_memory_available_override_value", available(memory) / MEBI + "MiB");
         }
         Long disk = Quantities.parseBytes(settings.storageSize());
-        if (disk != null) {
+        // An absolute limit would take precedence over the user's relative one.
+        if (disk != null && !settings.options().sorted(RabbitMqStack.CONFIG).containsKey("disk_free_limit.relative")) {
             lines.put("disk_free_limit.absolute", Math.min(disk / 5, 2 * GIBI) / MEBI + "MiB");
         }
     }

@@ -20,6 +20,7 @@ import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.plan.OpenFiles;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
@@ -373,7 +374,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         return shape.size("512Mi")
                 .resetKeys(
                         CONFIG,
-                        "(vm_memory_high_watermark|disk_free_limit)\\.absolute|total_memory_available_override_value"
+                        "vm_memory_high_watermark\\.absolute|disk_free_limit\\..*|total_memory_available_override_value"
                                 + "|.*\\.(initial_cluster_size|target_group_size|target_cluster_size_hint)");
     }
 
@@ -445,7 +446,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 // Each node has a subdirectory with its full node name.
                 .data(isTakenOver(options) ? BITNAMI_DATA_DIRECTORY : RabbitMq.HOME + "/mnesia")
                 // The image's default command, spelled out because the bootstrap gate wraps it.
-                .command("docker-entrypoint.sh", "rabbitmq-server")
+                .command(OpenFiles.raisedFor("docker-entrypoint.sh", "rabbitmq-server"))
                 .port(amqp, tls == null ? 5672 : AMQPS)
                 .port(MANAGEMENT, tls == null ? MANAGEMENT_PLAIN : MANAGEMENT_TLS)
                 .port(EPMD, 4369, Port.Role.PEER)

@@ -42,6 +42,10 @@ class PostgreSqlPoolerNodesTest {
             String pods = scenario.type(PODS);
             scenario.update("an extension and the pooler", POOLED.yaml());
             assertThat(scenario.type(PODS)).isEqualTo(pods);
+            assertThat(Integer.parseInt(scenario.type(
+                                    "kubectl -n production exec deployment/shop-pooler -- awk '/open files/ { print $4 }' /proc/1/limits")
+                            .strip()))
+                    .isGreaterThan(1024);
             PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");
             PostgreSqlLoginClient login = new PostgreSqlLoginClient(scenario, members, POOLER);
             login.as("orders", "orders", "CREATE TABLE items AS SELECT '[1,2]'::vector");
@@ -51,6 +55,9 @@ class PostgreSqlPoolerNodesTest {
                                     "SELECT bool_and(ssl) FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE usename = 'orders'"))
                     .isEqualTo("t");
             Client shell = members.client();
+            assertThat(members.in("shop-0", "grep 'open files' /proc/1/limits"))
+                    .as("the limit that containers start with")
+                    .containsPattern("files +1024 ");
             refusals(scenario, shell);
 
             String pgbench =

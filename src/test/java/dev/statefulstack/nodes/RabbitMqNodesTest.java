@@ -27,6 +27,10 @@ class RabbitMqNodesTest {
         RabbitMqStack stack = withoutMailer.login("mailer", Grant.read("orders"));
         try (Scenario scenario = new Scenario("rabbitmq")) {
             scenario.start(stack.yaml());
+            assertThat(Integer.parseInt(scenario.type(
+                                    "kubectl -n production exec rabbitmq-0 -c rabbitmq -- awk '/open files/ { print $4 }' /proc/1/limits")
+                            .strip()))
+                    .isGreaterThan(1024);
             Client client = scenario.client("amqp", scenario.secret("rabbitmq-tls", "'ca\\.crt'"));
             RabbitMqRefusals refusals = new RabbitMqRefusals(scenario, client);
             String mailer = refusals.uri("mailer", "mailer");

@@ -23,6 +23,14 @@ class RabbitMqOptionsTest {
                 .toList();
     }
 
+    @Test
+    void aRelativeDiskLimitReplacesTheComputedOne() {
+        assertThat(THREE.yaml()).contains("disk_free_limit.absolute");
+        assertThat(THREE.config("disk_free_limit.relative", "1.5").yaml())
+                .contains("disk_free_limit.relative = 1.5")
+                .doesNotContain("disk_free_limit.absolute");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
