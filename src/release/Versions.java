@@ -60,7 +60,7 @@ class Versions {
             for (Releases known : system.servers().releases()) {
                 known.series().stream()
                         .filter(series -> !series.isOver())
-                        .forEach(series -> images.add(known.image().replace("%s", series.newest().toString())));
+                        .forEach(series -> images.add(series.image()));
             }
         }
         List<Path> files = new ArrayList<>(List.of(

@@ -31,8 +31,9 @@ public record Releases(
      *
      * @param newest the latest patch release
      * @param until the end-of-life date, such as {@code 2027-07-15}; empty if not announced
+     * @param image the image of the latest patch release
      */
-    public record Series(Version newest, String until) {
+    public record Series(Version newest, String until, String image) {
         /** Returns whether the series had reached its end of life on {@link #COMPARED}. */
         public boolean isOver() {
             return !until.isEmpty() && until.compareTo(COMPARED) <= 0;
@@ -59,8 +60,13 @@ public record Releases(
 
     /** Adds a newer series. */
     public Releases series(String newest, String until) {
+        return series(newest, until, image);
+    }
+
+    /** Adds a newer series whose image has another name, with {@code %s} for the version. */
+    public Releases series(String newest, String until, String ownImage) {
         List<Series> all = new ArrayList<>(series);
-        all.add(new Series(version(newest), until));
+        all.add(new Series(version(newest), until, ownImage.replace("%s", newest)));
         return new Releases(image, product, first, all, upgradePaths);
     }
 
@@ -81,7 +87,7 @@ public record Releases(
 
     /** Returns the image with the latest version. */
     public String defaultImage() {
-        return image.replace("%s", newest().toString());
+        return series.get(series.size() - 1).image();
     }
 
     /** The last part of the image's name. */

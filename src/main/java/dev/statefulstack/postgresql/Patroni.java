@@ -46,7 +46,8 @@ public final class Patroni {
      * timescale/timescaledb-docker-ha Makefile and .github/workflows/publish_images.yaml.
      */
     static final Releases RELEASES = Releases.of("timescale/timescaledb-ha:pg%s-ts2.32.1-oss", "postgresql", "15.0")
-            .series("15.20", "2027-11-11")
+            // TimescaleDB 2.29 has dropped PostgreSQL 15.
+            .series("15.20", "2027-11-11", "timescale/timescaledb-ha:pg%s-ts2.28.3-oss")
             .series("16.16", "2028-11-09")
             .series("17.12", "2029-11-08")
             .series("18.7", "2030-11-14");

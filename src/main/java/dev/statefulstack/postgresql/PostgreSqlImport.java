@@ -9,6 +9,7 @@ import dev.statefulstack.internal.systems.adopt.Input;
 import dev.statefulstack.internal.systems.adopt.KnownCluster;
 import dev.statefulstack.internal.systems.adopt.Member;
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -100,9 +101,9 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
 
     /** All minor versions share one data format, and the image has no tag for most of them. */
     @Override
-    protected String version(Member release) {
+    protected String image(Member release, ImageReference latest) {
         Releases.Series series = series(release);
-        return series == null ? release.version() : series.newest().toString();
+        return series == null ? super.image(release, latest) : series.image();
     }
 
     private static Releases.@Nullable Series series(Member member) {

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.StackBase;
@@ -141,9 +142,11 @@ public abstract class ImportBase<S extends StackBase<S>> {
         return true;
     }
 
-    /** The version of the official image that can reuse the release's data. */
-    protected String version(Member release) {
-        return release.version();
+    /** Returns the official image that can reuse the release's data. */
+    protected String image(Member release, ImageReference latest) {
+        // Keeps the tag's prefix and suffix: v3.6.4, 4.3.2-management.
+        return latest.repository() + ":"
+                + String.valueOf(latest.tag()).replace(String.valueOf(latest.version()), release.version());
     }
 
     /** Whether this is the cluster's main StatefulSet, regardless of its name. */

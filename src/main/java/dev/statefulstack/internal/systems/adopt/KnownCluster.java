@@ -105,8 +105,6 @@ public final class KnownCluster<S extends StackBase<S>> {
         }
         ImageReference official = Objects.requireNonNull(
                 ImportBase.generated(system.empty(name, true)).image());
-        // Keeps the tag's prefix and suffix: v3.6.4, 4.3.2-management.
-        return official.repository() + ":"
-                + String.valueOf(official.tag()).replace(String.valueOf(official.version()), system.version(main));
+        return system.image(main, official);
     }
 }
