@@ -15,6 +15,8 @@ version=16.14
 once "$cache/postgresql-$version" install_postgresql
 rm -r server/usr/{lib,share}/postgresql/17
 cp -a "$cache/postgresql-$version/files" server/usr/lib/postgresql/16
+# The programs were compiled with the length of conda's placeholder for the prefix, 255. With another, they are not relocatable.
+perl -0777 -pi -e 's{(?<=\0)(/usr/[a-z/]+)\0{251}}{"/" x 251 . $1}ge' server/usr/lib/postgresql/16/bin/*
 programs="PATH=/usr/lib/postgresql/16/bin:$path"
 # This build's clients look for the socket in /tmp.
 postgresql_image PGHOST=/var/run/postgresql

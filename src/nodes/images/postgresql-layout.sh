@@ -4,7 +4,7 @@ reads "$here/images/postgresql-layout.sh"
 
 # postgresql SUITE MAJOR: fills the layer "server" with PostgreSQL and Patroni of Debian.
 postgresql() {
-  debian server "$1" "postgresql-$2" "postgresql-$2-"{timescaledb,pgvector,cron} pgbouncer \
+  debian server "$1" "postgresql-$2" "postgresql-$2-"{timescaledb,pgvector,cron,pgaudit} pgbouncer \
     'patroni=4.*' python3-etcd libnss-wrapper locales gzip pgbackrest curl jq
   sed -i /^appuser:/d server/etc/{passwd,group}
   user server postgres 1000 /home/postgres
