@@ -1,9 +1,10 @@
 """The Jobs of a major upgrade. Each command can be killed at any line, and run again.
 
 copy     in the old image: copies its programs, because pg_upgrade needs both versions
-check    upgrades a copy of the running primary's schema
+check    upgrades a copy of the running primary's schema, and updates its extensions
 upgrade  builds the new data directory beside the old one, which stays usable
 start    replaces the old data directory, and starts the new server for the first time
+libs     checks only the libraries, before another image of the same major version
 
 Source: postgres/postgres doc/src/sgml/ref/pgupgrade.sgml.
 """
@@ -18,7 +19,7 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -35,15 +36,13 @@ OPTIONS = (
     f"-c config_file={SETTINGS} -c hba_file={WORK}/hba -c ident_file=/dev/null -c listen_addresses= -c ssl=off"
     f" -c unix_socket_directories={WORK} -c synchronous_standby_names= -c logging_collector=off -c max_worker_processes=0"
 )
-# What the schema does not show, and pg_upgrade would reject or lose.
-OBSTACLES = """
-    SELECT format('the transaction %L is prepared: commit it, or roll it back', gid) FROM pg_prepared_xacts
-    UNION ALL SELECT format('the logical replication slot %s exists: let its consumer catch up, and drop it', slot_name)
-      FROM pg_replication_slots WHERE slot_type = 'logical'
-    UNION ALL SELECT format('the tablespace %I exists: move its tables to pg_default, and drop it', spcname)
-      FROM pg_tablespace WHERE spcname !~ '^pg_'
-    UNION ALL SELECT format('the database %I allows no connections: allow them, or drop it', datname)
-      FROM pg_database WHERE datname <> 'template0' AND (NOT datallowconn OR datconnlimit = -2)"""
+# TimescaleDB must not act on the statements that rebuild its hypertables and chunks.
+RESTORING = " -c timescaledb.restoring=on"
+OBSTACLES = """@{obstacles}"""
+UPDATE_EXTENSIONS = r"""@{update-extensions}"""
+# Whether the server can bring this version of an extension to its own.
+UPDATABLE = """SELECT EXISTS (SELECT FROM pg_available_extensions WHERE name = :'name' AND (default_version = :'version' OR EXISTS (
+    SELECT FROM pg_extension_update_paths(:'name') WHERE source = :'version' AND target = default_version AND path IS NOT NULL)))"""
 
 
 def attempt(*command: object, text: str = "", **variables: str) -> "subprocess.CompletedProcess[str]":
@@ -83,6 +82,11 @@ def copy() -> None:
     (WORK / "libraries.json").write_text(json.dumps(libraries))
 
 
+def lift_timeouts(path: str) -> None:
+    """Lifts those that the server on this path knows. Databases and roles keep their own timeouts through an upgrade."""
+    os.environ["PGOPTIONS"] = run("sh", "-c", """@{no-timeouts}""", PATH=path)
+
+
 def prepare() -> None:
     os.chdir(WORK)
     # The old programs get only those of their libraries that the new image lacks, such as an older ICU.
@@ -90,6 +94,7 @@ def prepare() -> None:
         if library.exists():
             (WORK / "libraries" / library.name).unlink(missing_ok=True)
     os.environ.update(LD_LIBRARY_PATH=str(WORK / "libraries"), PGHOST=str(WORK))
+    lift_timeouts(f"{OLD_BIN}:{os.environ['PATH']}")
     try:
         pwd.getpwuid(os.getuid())
     except KeyError:
@@ -121,6 +126,12 @@ def tail(file: Path) -> str:
     return "\n".join(([line for line in lines if re.search("ERROR|FATAL|PANIC|from TOC entry", line)] or lines)[-8:])
 
 
+def initdb(program: object, *options: object) -> None:
+    """It does not read the server's parameters, and would try the node's huge pages. Its option --set came with 16."""
+    pages = ["--set=huge_pages=off"] if "--set" in run(program, "--help") else []
+    run(program, "-U", "postgres", "-E", "UTF8", "--no-sync", *pages, *options)
+
+
 def pg_upgrade(*options: str) -> None:
     old = control(DATA)
     checksums = ["--data-checksums"]
@@ -128,9 +139,9 @@ def pg_upgrade(*options: str) -> None:
         # The option came with 18, which enables checksums by default.
         checksums = re.findall("--no-data-checksums", run("initdb", "--help"))
     segment = int(old["Bytes per WAL segment"]) >> 20
-    run("initdb", "-D", NEW, "-U", "postgres", "-E", "UTF8", "--no-sync", f"--wal-segsize={segment}", *checksums)
+    initdb("initdb", "-D", NEW, f"--wal-segsize={segment}", *checksums)
     directories = ["-b", OLD_BIN.resolve(), "-d", DATA, "-D", NEW]
-    done = attempt("pg_upgrade", "--link", "--jobs=2", *directories, "-o", OPTIONS, "-O", OPTIONS, *options)
+    done = attempt("pg_upgrade", "--link", "--jobs=2", *directories, "-o", OPTIONS, "-O", OPTIONS + RESTORING, *options)
     if done.returncode:
         said = re.split(r"(?m) ok$", done.stdout)[-1].strip() + done.stderr
         # It names the objects only in files.
@@ -138,36 +149,99 @@ def pg_upgrade(*options: str) -> None:
         sys.exit("\n".join(["pg_upgrade failed:", said, *reports]))
 
 
-def check() -> None:
+def running(hosts: str, role: str) -> dict[str, str]:
+    """Returns the variables of a connection to a running member."""
     ca = SCRIPTS / "tls/ca.crt"
-    primary = {
-        "PGHOST": sys.argv[2],
-        "PGTARGETSESSIONATTRS": "primary",
+    return {
+        "PGHOST": hosts,
+        "PGTARGETSESSIONATTRS": role,
         "PGCONNECT_TIMEOUT": "10",
-        "PGOPTIONS": "-c search_path=pg_catalog -c role=none",
+        "PGOPTIONS": os.environ["PGOPTIONS"] + " -c search_path=pg_catalog -c role=none",
         "PGPASSWORD": Path(STACK["passwords"]["postgres"]).read_text(encoding="utf-8").rstrip("\r\n"),
         **({"PGSSLMODE": "verify-ca", "PGSSLROOTCERT": str(ca), "PGCHANNELBINDING": "require"} if ca.exists() else {}),
     }
-    problems = run("psql", "-XAtc", OBSTACLES, **primary).splitlines()
+
+
+def rows(query: str, **connection: str) -> list[dict[str, str]]:
+    found: list[dict[str, str]] = json.loads(run("psql", "-XAtc", f"SELECT coalesce(json_agg(q), '[]') FROM ({query}) q", **connection))
+    return found
+
+
+def in_all_databases(query: str) -> Iterator[tuple[str, dict[str, str]]]:
+    primary = running(sys.argv[2], "primary")
+    for database in rows("SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2", **primary):
+        for row in rows(query, PGDATABASE=database["datname"], **primary):
+            yield database["datname"], row
+
+
+def refuse(problems: Iterable[str]) -> None:
+    if report := "\n".join(problems):
+        sys.exit(report)
+
+
+def obstacles() -> list[str]:
+    """Asks every member, because a former primary keeps its logical slots."""
+    members: dict[str, list[str]] = {}
+    for host in sys.argv[2].split(","):
+        for obstacle in run("psql", "-XAtc", OBSTACLES, **running(host, "any")).splitlines():
+            members.setdefault(obstacle, []).append(host.split(".")[0])
+    return [f"on {', '.join(names)}, {obstacle}" for obstacle, names in members.items()]
+
+
+def missing_libraries() -> Iterator[str]:
+    """A dump names no version of an extension, but TimescaleDB has one library for each."""
     modules = Path(run("pg_config", "--pkglibdir"))
-    # A dump names no version of an extension, but some have one library for each.
-    for database in [] if problems else json.loads(run("psql", "-XAtc", "SELECT json_agg(datname) FROM pg_database WHERE datallowconn", **primary)):
-        for library in run("psql", "-XAtc", "SELECT DISTINCT probin FROM pg_proc WHERE oid >= 16384", PGDATABASE=database, **primary).split():
-            if not (modules / (library.removeprefix("$libdir/").removesuffix(".so") + ".so")).exists():
-                problems.append(f"the database {database} uses {library}, which the new image lacks: update or drop its extension")
-    if problems:
-        sys.exit("\n".join(problems))
-    # The copy needs no passwords, and must not reach the publishers of subscriptions.
-    run(OLD_BIN / "pg_dumpall", "--schema-only", "--no-role-passwords", "--no-subscriptions", "-f", "schema.sql", **primary)
-    schema = WORK / "schema.sql"
+    for database, row in in_all_databases("SELECT DISTINCT probin FROM pg_proc WHERE oid >= 16384 AND probin <> ''"):
+        if not (modules / (row["probin"].removeprefix("$libdir/").removesuffix(".so") + ".so")).exists():
+            yield (
+                f"the database {database} uses {row['probin']}, which the new image lacks:"
+                " first update its extension to a version that both images have, or choose another image"
+            )
+
+
+def missing_update_paths() -> Iterator[str]:
+    """Asks the new server about the primary's versions, which may be older than those of the copy."""
+    for database, row in in_all_databases("SELECT extname, extversion FROM pg_extension WHERE extname !~ '^(@{recreated})$'"):
+        name, version = row["extname"], row["extversion"]
+        if run("psql", "-XAt", "-v", "ON_ERROR_STOP=1", "-v", f"name={name}", "-v", f"version={version}", text=UPDATABLE) != "t":
+            yield (
+                f"the new image has no update path for {name} {version} in the database {database}:"
+                " update it first. If it holds no data, you can drop it, and create it again after the upgrade"
+            )
+
+
+def libraries() -> None:
+    lift_timeouts(os.environ["PATH"])
+    refuse(missing_libraries())
+    print("the new image has all libraries that the databases use")
+
+
+def copy_schema() -> None:
+    """The copy needs no passwords, and must not reach the publishers of subscriptions."""
+    schema, primary = WORK / "schema.sql", running(sys.argv[2], "primary")
+    run(OLD_BIN / "pg_dumpall", "--schema-only", "--no-role-passwords", "--no-subscriptions", "-f", schema, **primary)
     schema.write_bytes(schema.read_bytes().replace(b"\nCREATE ROLE postgres;\n", b"\n", 1))
-    run(OLD_BIN / "initdb", "-U", "postgres", "-E", "UTF8", "--no-sync")
+    initdb(OLD_BIN / "initdb")
     with server(OLD_BIN / "pg_ctl"):
-        run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "-f", schema, PGOPTIONS="-c synchronous_commit=off")
+        options = os.environ["PGOPTIONS"] + " -c synchronous_commit=off" + RESTORING
+        run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "-f", schema, PGOPTIONS=options)
+
+
+def check() -> None:
+    refuse([*obstacles(), *missing_libraries()])
+    copy_schema()
     begin = time.monotonic()
     pg_upgrade("--no-sync")
-    megabytes = sum(file.stat().st_size for file in NEW.rglob("*")) >> 20
-    print(f"pg_upgrade took {time.monotonic() - begin:.0f} s and {megabytes} MB for this schema")
+    seconds, megabytes = time.monotonic() - begin, sum(file.stat().st_size for file in NEW.rglob("*")) >> 20
+    DATA.rename(REPLACED)
+    NEW.rename(DATA)
+    with server("pg_ctl"):
+        refuse(missing_update_paths())
+        # TimescaleDB's update needs the rows of its catalog, which the copy lacks.
+        done = attempt("bash", "-c", UPDATE_EXTENSIONS, SKIPPED="timescaledb")
+        if done.returncode:
+            sys.exit("the extensions could not be updated after the upgrade:\n" + done.stderr.strip())
+    print(f"pg_upgrade took {seconds:.0f} s and {megabytes} MB for this schema")
 
 
 def lock_volume() -> None:
@@ -258,9 +332,9 @@ def main() -> None:
     for stop in signal.SIGINT, signal.SIGTERM:
         signal.signal(stop, lambda *_: sys.exit("the Job was stopped"))
     os.umask(0o077)
-    if sys.argv[1] != "copy":
+    if sys.argv[1] not in ("copy", "libs"):
         prepare()
-    {"copy": copy, "check": check, "upgrade": upgrade, "start": start}[sys.argv[1]]()
+    {"copy": copy, "check": check, "upgrade": upgrade, "start": start, "libs": libraries}[sys.argv[1]]()
 
 
 main()

@@ -1,11 +1,11 @@
 package dev.statefulstack.postgresql;
 
-import java.util.stream.Collectors;
 import dev.statefulstack.stack.Options;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** An extension in one database. */
 record Extension(String database, String name) {
@@ -45,7 +45,11 @@ record Extension(String database, String name) {
     /** Returns the value of {@link #PRELOAD}: that of {@code config}, followed by the libraries that it lacks. */
     static String preloaded(Options options) {
         // With an empty item, PostgreSQL would load no library at all.
-String custom = Arrays.stream(PostgreSqlConfig.custom(options).getOrDefault(PRELOAD, "").split(",", -1)).filter(item -> !item.isBlank()).collect(Collectors.joining(","));
+        String custom = Arrays.stream(PostgreSqlConfig.custom(options)
+                        .getOrDefault(PRELOAD, "")
+                        .split(",", -1))
+                .filter(item -> !item.isBlank())
+                .collect(Collectors.joining(","));
         List<String> listed = librariesIn(custom);
         // By name, so that the same extension in another database restarts no pod.
         List<String> missing = of(options).stream()

@@ -1,17 +1,20 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Reports the extensions that a stack no longer declares. */
+/** Reports the extensions that a stack no longer declares, or that a new image may break. */
 final class ExtensionChange {
     private static final Rule STAYS = Rule.info(
             "postgres-extension-stays", "dropping an extension would drop the columns that use it", "statefulstack");
@@ -20,7 +23,36 @@ final class ExtensionChange {
             "statements that use the extension fail without its library",
             "statefulstack");
 
+    private static final Rule LIBRARIES = Rule.info(
+            "postgres-libraries-checked",
+            "each version of TimescaleDB has its own library, and a database cannot be used with an image that lacks it",
+            "statefulstack");
+
     private ExtensionChange() {}
+
+    /** Adds the check of another image with the same major version. */
+    static void checkImage(StatefulSetPair set, Server old, Server now, Versions versions, Verdicts verdicts) {
+        if (!old.text("image").equals(now.text("image"))
+                && set.before().replicas() > 0
+                && set.before().claimTemplates().size() == 1
+                && preloaded(Patroni.file(set.before(), versions.before())).contains("timescaledb")) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    LIBRARIES,
+                    set.pair().spot("spec", "template"),
+                    "the new image must have the installed version of TimescaleDB",
+                    Remedy.steps()
+                            .first(
+                                    "check-libraries",
+                                    "Check that the new image has the libraries that "
+                                            + set.after().document().stackId() + " uses.",
+                                    List.of(new UpgradeJobs(old, now).libraryCheck())));
+        }
+    }
+
+    private static List<String> preloaded(@Nullable MapNode file) {
+        return Extension.librariesIn(Nodes.text(file, "patroni", "postgresql", "parameters", Extension.PRELOAD));
+    }
 
     static void check(StatefulSetPair set, Versions versions, Verdicts verdicts) {
         Documents after = versions.after();
@@ -28,8 +60,7 @@ final class ExtensionChange {
         if (file == null) {
             return;
         }
-        List<String> loaded =
-                Extension.librariesIn(Nodes.text(file, "patroni", "postgresql", "parameters", Extension.PRELOAD));
+        List<String> loaded = preloaded(file);
         List<Extension> kept = declared(set.after(), after);
         for (Extension extension : declared(set.before(), versions.before())) {
             String stays = "the extension " + extension.name() + " stays in the database " + extension.database();

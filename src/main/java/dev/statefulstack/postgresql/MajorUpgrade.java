@@ -18,12 +18,14 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.action.ResourceType;
 import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -52,12 +54,7 @@ final class MajorUpgrade {
     private static final String REMOVE_RESULT =
             "test -f \"$PGDATA/postmaster.pid\" && rm -rf \"${PGDATA%/*}/data.new\" && echo removed";
 
-    /** TimescaleDB's update must be the first statement of its session. */
-    private static final String UPDATE_EXTENSIONS =
-            "set -eo pipefail; psql -XAt0c 'SELECT datname FROM pg_database WHERE datallowconn'"
-                    + " | while IFS= read -rd '' PGDATABASE; do export PGDATABASE; psql -XAtc 'SELECT pg_catalog.quote_ident(name::text)"
-                    + " FROM pg_catalog.pg_available_extensions WHERE installed_version OPERATOR(pg_catalog.<>) default_version'"
-                    + " | while read -r name; do psql -Xc \"ALTER EXTENSION $name UPDATE\"; done; done; echo updated";
+    private static final String END_OF_OBSTACLES = "end of obstacles";
 
     /**
      * Ends the clients' sessions, and waits until the replicas have their commits. The keyword all does not match replication. Patroni
@@ -170,7 +167,10 @@ final class MajorUpgrade {
             remedy.justBefore(
                     "upgrade-last-volume",
                     "Delete the last old volume of " + name + ", now that the new backup has its data.",
-                    List.of(deleteVolume(last).requiring(Preconditions.ofServers(set, this::checkPrimaryIsUpgraded))));
+                    List.of(deleteVolume(last).requiring(Preconditions.ofServers(set, console -> {
+                        console.run(Actions.rolled(set.document()));
+                        checkPrimaryIsUpgraded(console);
+                    }))));
         }
         // These can fail for good, which must not hold back the backup or the last member.
         return remedy.after(
@@ -180,7 +180,7 @@ final class MajorUpgrade {
                         exec("bash", Patroni.FOLDER + "collations.sh")
                                 .detached(
                                         gauge("create_index", "blocks_done || ' blocks, ' || tuples_done || ' rows'")),
-                        atPrimary("bash", "-c", UPDATE_EXTENSIONS)
+                        atPrimary("bash", "-c", UpgradeScripts.updateExtensions())
                                 .detached(gauge(
                                         "create_index", "blocks_done || ' blocks, ' || tuples_done || ' rows'"))));
     }
@@ -209,13 +209,18 @@ final class MajorUpgrade {
                     "for i in $(seq 60); do grep -q 'reject #' \"$PGDATA/pg_hba.conf\" || psql -XAtc \"SELECT count(*)"
                             + " FROM pg_stat_replication WHERE usename = 'standby'\" | grep -qx " + replicas.size()
                             + " && break; sleep 1; done; ";
-            actions.add(
-                    exec("sh", "-c", streaming + REJECT_CLIENTS).disrupting().needingPrevious());
+            actions.add(exec("sh", "-c", Timeouts.LIFT + streaming + REJECT_CLIENTS)
+                    .disrupting()
+                    .needingPrevious());
             actions.add(Actions.scale(set, 1).disrupting().needingPrevious());
             actions.add(Actions.gone(set, replicas));
         }
         actions.add(Actions.scale(set, 0).disrupting().beginningDowntime());
         actions.add(Actions.gone(set, List.of(set.firstPod())));
+        actions.set(
+                0,
+                actions.get(0)
+                        .requiring(Preconditions.beforeStop(set, List.of(set.firstPod()), this::checkNoObstacles)));
         return actions;
     }
 
@@ -235,6 +240,7 @@ final class MajorUpgrade {
         return actions;
     }
 
+    /** Waits only for the primary. The replicas copy its data while the next steps run. */
     private List<Action> start() {
         List<FieldValue> images = new ArrayList<>();
         for (String list : List.of("initContainers", "containers")) {
@@ -268,12 +274,21 @@ final class MajorUpgrade {
         return List.of(
                 Actions.jsonPatch(set.document(), images),
                 Actions.scale(set, Math.max(1, replicas.size())),
-                Actions.rolled(set.document()));
+                Actions.of(set, new Wait.PodReady(set.firstPod())));
     }
 
     /** From 18 on, pg_upgrade keeps most of the planner's statistics, which a quick first pass would make worse. */
     private List<Action> refresh() {
-        return List.of(atPrimary("vacuumdb", "--all", major < 18 ? "--analyze-in-stages" : "--analyze-only")
+        // Its commits must not wait for a synchronous replica that is still copying.
+        return List.of(exec(
+                        "env",
+                        "PGOPTIONS=-csynchronous_commit=local",
+                        "sh",
+                        Patroni.FOLDER + "primary.sh",
+                        "vacuumdb",
+                        "--all",
+                        major < 18 ? "--analyze-in-stages" : "--analyze-only")
+                .requiring(Preconditions.ofServers(set, this::checkPrimaryIsUpgraded))
                 .detached(gauge("analyze", "sample_blks_scanned || ' blocks'")));
     }
 
@@ -312,9 +327,31 @@ final class MajorUpgrade {
         }
     }
 
+    /** Asks the primary and the member to upgrade again, because days can pass after the rehearsal. */
+    private void checkNoObstacles(Console console) {
+        String script = "psql -XAtc \"$0\" && echo " + END_OF_OBSTACLES;
+        checkNoObstacles(console, set.firstPod(), exec("sh", "-c", Timeouts.LIFT + script, UpgradeScripts.obstacles()));
+        if (!replicas.isEmpty()) {
+            checkNoObstacles(console, "the primary", atPrimary("sh", "-c", script, UpgradeScripts.obstacles()));
+        }
+    }
+
+    private static void checkNoObstacles(Console console, String member, Action query) {
+        String found = console.ask((Operation.Exec) query.operation(), END_OF_OBSTACLES)
+                .replace(END_OF_OBSTACLES, "")
+                .strip();
+        if (!found.isEmpty()) {
+            throw console.failure(
+                    "on " + member + ", " + Redactor.text(found),
+                    "do that before the downtime begins, or apply the old manifests");
+        }
+    }
+
+    /** A member is ready as soon as it has the leader lock, which can be before it accepts writes. */
     private void checkPrimaryIsUpgraded(Console console) {
-        Operation.Exec query = (Operation.Exec)
-                atPrimary("psql", "-XAtc", "SHOW server_version").operation();
+        Operation.Exec query =
+                (Operation.Exec) atPrimary("psql", "-d", "target_session_attrs=primary", "-XAtc", "SHOW server_version")
+                        .operation();
         console.await(() -> console.ask(query, "^\\d").matches("(?s)" + major + "\\D.*")
                 ? ""
                 : "the primary does not run PostgreSQL " + major);

@@ -30,7 +30,9 @@ final class MemberScripts {
         boolean hasTls = mode.hasMembersCertificate();
         String function = mode.membersUseTls() ? ".secured" : ".prepared";
         return Template.load("postgresql/member.py")
-                .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, 
+                .fill(
+                        Timeouts.PLACEHOLDER,
+                        Timeouts.PRINT_OPTIONS,
                         "members",
                         MembersFile.FILE,
                         "import-tls",
@@ -47,6 +49,7 @@ final class MemberScripts {
     private static String primary(boolean verifies) {
         String verification =
                 " PGSSLMODE=verify-ca PGSSLROOTCERT=" + PostgreSqlConfig.CLIENTS_CA + " PGCHANNELBINDING=require";
-        return Template.load("postgresql/primary.sh").fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, "verification", verifies ? verification : "");
+        return Template.load("postgresql/primary.sh")
+                .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, "verification", verifies ? verification : "");
     }
 }

@@ -113,6 +113,9 @@ final class PatroniChange {
         }
         ExtensionChange.check(set, versions, verdicts);
         LocaleChange.check(set, versions, verdicts);
+        if (isSameMajor) {
+            ExtensionChange.checkImage(set, old, now, versions, verdicts);
+        }
         pooler(now);
         if (!dcs(old).equals(dcs(now))) {
             add(

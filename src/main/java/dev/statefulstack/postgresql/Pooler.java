@@ -1,10 +1,10 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.plan.OpenFiles;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Identity;
+import dev.statefulstack.plan.OpenFiles;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.SecurePaths;

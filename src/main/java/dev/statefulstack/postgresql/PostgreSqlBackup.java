@@ -41,7 +41,9 @@ final class PostgreSqlBackup {
         files.put(
                 BackupMethod.SCRIPT,
                 Template.load("postgresql/backup.sh")
-                        .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, 
+                        .fill(
+                                Timeouts.PLACEHOLDER,
+                                Timeouts.PRINT_OPTIONS,
                                 "volume",
                                 Patroni.VOLUME,
                                 "socket",

@@ -48,8 +48,6 @@ final class PostgreSqlLogins {
 
     private static final String PROGRAM = "reconcile.py";
 
-    
-
     static final String STATE = "state.json";
 
     static final OwnedData DATABASES = new OwnedData(
@@ -150,15 +148,15 @@ final class PostgreSqlLogins {
                 locales,
                 "closesAll",
                 mode.restrictsAccess());
-        
-            state.put("pooler", Pooler.isIn(settings) ? Json.object(Pooler.USER, Pooler.PASSWORD) : Json.object());
-            state.put(
-                    "extensions",
-                    Extension.of(settings.options()).stream()
-                            .map(each -> Json.object(
-                                    "in", each.database(), "name", each.name(), "libraries", each.libraries()))
-                            .toList());
-return Json.write(state);
+
+        state.put("pooler", Pooler.isIn(settings) ? Json.object(Pooler.USER, Pooler.PASSWORD) : Json.object());
+        state.put(
+                "extensions",
+                Extension.of(settings.options()).stream()
+                        .map(each ->
+                                Json.object("in", each.database(), "name", each.name(), "libraries", each.libraries()))
+                        .toList());
+        return Json.write(state);
     }
 
     private AdminClient client(Group members) {

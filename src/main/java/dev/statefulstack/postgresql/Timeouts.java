@@ -11,5 +11,8 @@ final class Timeouts {
     static final String PRINT_OPTIONS = "postgres --describe-config"
             + " | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf \"-c %s=0 \", $1 }'";
 
+    /** The first command of a shell script. */
+    static final String LIFT = "export PGOPTIONS=\"$(" + PRINT_OPTIONS + ")\"; ";
+
     private Timeouts() {}
 }

@@ -10,7 +10,6 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -35,6 +34,17 @@ record UpgradeJobs(Server old, Server now) {
         return run("check", "emptyDir", Json.object());
     }
 
+    /** Checks the new image's libraries. Its pod is that of the running members, because the new one's ConfigMaps may not exist yet. */
+    Action libraryCheck() {
+        UpgradeJobs running = new UpgradeJobs(old, old);
+        return running.job(
+                "libs",
+                running.pod("emptyDir", Json.object())
+                        .with("initContainers", null)
+                        .withEntry("imagePullSecrets", now.set().pod("imagePullSecrets"))
+                        .withEntry("containers", new ListNode(List.of(running.container("libs", now)))));
+    }
+
     /** Runs a command on the first member's volume. */
     Action onVolume(String command) {
         return run(
@@ -52,15 +62,23 @@ record UpgradeJobs(Server old, Server now) {
     }
 
     private Action run(String command, String volumeKind, Object volumeSource) {
+        return job(
+                command,
+                pod(volumeKind, volumeSource)
+                        .withEntry("initContainers", new ListNode(List.of(container("copy", old))))
+                        .withEntry("containers", new ListNode(List.of(container(command, now)))));
+    }
+
+    private MapNode pod(String volumeKind, Object volumeSource) {
         Workload set = now.set();
         List<Node> volumes = new ArrayList<>(set.volumes());
         volumes.add(tree("name", volume(), volumeKind, volumeSource));
         volumes.add(tree("name", "upgrade", "emptyDir", Json.object()));
-        MapNode pod = DerivedPods.spec(set)
-                .withEntry("initContainers", new ListNode(List.of(container("copy", old))))
-                .with("containers", new ListNode(List.of(container(command, now))))
-                .withEntry("volumes", new ListNode(volumes));
+        return DerivedPods.spec(set).withEntry("volumes", new ListNode(volumes));
+    }
 
+    private Action job(String command, MapNode pod) {
+        Workload set = now.set();
         // The NetworkPolicies admit the pod, but without the scope it is no member for Patroni or the Services.
         MapNode metadata = map(set.template(), "metadata");
         MapNode template = set.template()
@@ -90,7 +108,7 @@ record UpgradeJobs(Server old, Server now) {
         Workload set = now.set();
         List<String> hosts = new ArrayList<>();
         set.pods().forEach(pod -> hosts.add(0, pod + "." + set.serviceName()));
-        String script = Template.load("postgresql/upgrade.py").fill("work", WORK, "scripts", Patroni.FOLDER);
+        String script = UpgradeScripts.ofJobs(WORK);
         MapNode member = now.container();
         List<Node> mounts = new ArrayList<>(Nodes.items(member, "volumeMounts"));
         mounts.add(tree("name", "upgrade", "mountPath", WORK));

@@ -12,6 +12,7 @@ import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Manifests;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,12 +29,16 @@ class PostgreSqlUpgradeNodesTest {
             .clientsFrom("production")
             .extension("orders", "vector")
             .extension("orders", "pg_stat_statements")
+            .extension("orders", "pgaudit")
             .backup(STORE);
 
     /** Of every table but the one that the client writes to, whose rows the scenario checks. */
     private static final String CHECKSUMS = "SELECT tablename, tableowner, query_to_xml(format("
             + "'SELECT count(*), sum(hashtextextended(t::text, 0)) FROM %I t', tablename), false, true, '')"
             + " FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'numbers' ORDER BY 1";
+
+    private static final String CREATE_SLOT = "SELECT pg_create_logical_replication_slot('cdc', 'pgoutput')";
+    private static final String DROP_SLOT = "SELECT pg_drop_replication_slot('cdc')";
 
     private static PostgreSqlStack older(PostgreSqlStack stack) {
         return stack.image(
@@ -95,34 +100,56 @@ class PostgreSqlUpgradeNodesTest {
 
     @Test
     void itChecksRollsBackAndSurvivesKills() throws IOException {
-        PostgreSqlStack newer = NEWER.synchronousReplication();
+        PostgreSqlStack newer = NEWER.synchronousReplication().config("wal_level", "logical");
         try (BackupRun run = new BackupRun("postgresql", "postgresql-older")) {
             Scenario scenario = run.scenario;
             String older = older(newer).yaml();
             PostgreSqlMembers members = start(scenario, older, newer.clientView(), 1);
             String checksums = members.atPrimary("orders", CHECKSUMS);
+            members.atPrimary("orders", CREATE_SLOT);
+            // The writing login has no timeouts. Any session of the stack that keeps these fails.
+            members.atPrimary("postgres", "CREATE DATABASE hurried");
+            for (String timeout : List.of("statement", "transaction", "idle_session")) {
+                members.atPrimary("postgres", "ALTER DATABASE hurried SET " + timeout + "_timeout = 1");
+            }
             members.handOverTo("shop-1");
             String pods = "kubectl -n production get pods shop-0 shop-1 shop-2 -o jsonpath={..metadata.uid}";
             String running = scenario.type(pods);
             String apply = "statefulstack apply --yes --prune " + scenario.file("manifests.yaml", newer.yaml())
                     + " 2>&1 | tee -a apply.log";
 
+            assertThat(scenario.run(apply).out())
+                    .contains("on shop-0, the logical replication slot cdc exists", DROP_SLOT);
+            members.in("shop-0", "psql orders -c " + KubectlText.word(DROP_SLOT));
+            members.atPrimary(
+                    "orders",
+                    "CREATE EXTENSION citext; UPDATE pg_extension SET extversion = '0.1' WHERE extname = 'citext'");
+            assertThat(scenario.run(apply).out()).contains("no update path for citext 0.1 in the database orders");
+            members.atPrimary("orders", "DROP EXTENSION citext");
             members.atPrimary("orders", "CREATE TABLE handlers (handler regproc)");
             assertThat(scenario.run(apply).out()).contains("job/shop-pg-check has failed", "public.handlers.handler");
             members.atPrimary("orders", "DROP TABLE handlers");
             assertThat(scenario.run(apply).out())
                     .contains("pg_upgrade took", "paused before step 3", "--delete-data --end-rollback");
+            members.atPrimary("orders", CREATE_SLOT);
+            assertThat(scenario.run(apply.replace("--yes", "--yes --delete-data --end-rollback"))
+                            .out())
+                    .contains("on the primary, the logical replication slot cdc exists");
+            members.atPrimary("orders", DROP_SLOT);
             assertThat(scenario.type(pods)).isEqualTo(running);
             BackupSource oldHistory = run.printedCall();
 
             Applies applies = new Applies(scenario);
-            scenario.stage("a rollback after pg_upgrade", () -> {
+            scenario.stage("a rollback after a killed pg_upgrade", () -> {
                 applies.killAt("job/shop-pg-upgrade: running");
                 scenario.type("kubectl -n production wait job/shop-pg-upgrade --for=condition=Complete --timeout=5m");
+                disableOldCluster(scenario);
                 scenario.file("manifests.yaml", older);
                 applies.run();
             });
             hasData(members, "17", checksums, "shop-0");
+            assertThat(scenario.type("kubectl -n production logs shop-0 -c shop"))
+                    .contains("rolling back an interrupted pg_upgrade");
 
             String fallback = "kubectl -n production get pvc data-shop-2 -o jsonpath={.metadata.uid}";
             String volume = scenario.type(fallback);
@@ -136,7 +163,7 @@ class PostgreSqlUpgradeNodesTest {
                                 "pg-upgrade: running",
                                 "pg-start: running",
                                 "delete pvc data-shop-1",
-                                "rollout status",
+                                "wait pod/shop-0",
                                 "vacuumdb",
                                 "wait .*upgraded")
                         .forEach(applies::killAt);
@@ -157,6 +184,21 @@ class PostgreSqlUpgradeNodesTest {
         }
     }
 
+    /** Leaves the first volume as a SIGKILL does while pg_upgrade links the files. That moment is too short to hit. */
+    private static void disableOldCluster(Scenario scenario) {
+        scenario.type("""
+        kubectl -n production get job shop-pg-upgrade -o json | python3 -c '
+        import json, sys
+        spec = json.load(sys.stdin)["spec"]["template"]["spec"]
+        del spec["initContainers"]
+        spec["containers"][0]["command"] = ["sh", "-ec", "cd $PGDATA; rm ../data.new/upgraded-from; mv global/pg_control global/pg_control.old"]
+        print(json.dumps({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "killed"}, "spec": spec}))
+        ' | kubectl -n production create -f -
+        kubectl -n production wait pod/killed --for=jsonpath={.status.phase}=Succeeded --timeout=5m
+        kubectl -n production delete pod killed
+        """);
+    }
+
     /** Without backups, a person confirms the two steps that would take one. */
     @Test
     @Tag("published-postgresql")
@@ -167,12 +209,28 @@ class PostgreSqlUpgradeNodesTest {
                 .secure()
                 .login("shop")
                 .clientsFrom(NEWER);
-        PostgreSqlStack newer = NEWER.replicas(1).withoutBackup().leaderIn(etcd.clientView());
+        PostgreSqlStack newer = NEWER.replicas(1)
+                .withoutBackup()
+                .config("shared_preload_libraries", "timescaledb")
+                .leaderIn(etcd.clientView());
         try (Scenario scenario = new Scenario("postgresql", "postgresql-older", "etcd")) {
             scenario.cannotAnswer("etcd.*-- (hostname|getent) ");
             PostgreSqlMembers members = start(
                     scenario.expecting(".*"), Manifests.of(etcd, older(newer)).yaml(), newer.clientView(), 1);
             String checksums = members.atPrimary("orders", CHECKSUMS);
+            // The two images have different versions of TimescaleDB.
+            members.atPrimary("postgres", "CREATE DATABASE series");
+            members.atPrimary("series", "CREATE EXTENSION timescaledb");
+            members.atPrimary(
+                    "series",
+                    "CREATE TABLE readings (at timestamptz NOT NULL); SELECT create_hypertable('readings', 'at')");
+            assertThat(scenario.run("statefulstack apply --yes "
+                                    + scenario.file(
+                                            "newer.yaml",
+                                            Manifests.of(etcd, newer).yaml()) + " 2>&1")
+                            .out())
+                    .contains("the database series uses $libdir/timescaledb-");
+            members.atPrimary("postgres", "DROP DATABASE series (FORCE)");
             scenario.update("the upgrade", Manifests.of(etcd, newer).yaml());
             isUpgraded(members, checksums, "shop-0");
         }

@@ -3,7 +3,6 @@ package dev.statefulstack.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.plan.ClientView;
 import java.util.stream.Stream;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgreSqlOptionsTest {
     private static final PostgreSqlStack SHOP = StatefulStack.postgresql("shop").namespace("production");
@@ -57,8 +57,10 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.extension("postgres", "pg_partman"), "custom image"),
                 Arguments.of(SHOP.extension("postgres", "pg_stat_monitor"), "PostgreSQL 18 has no"),
                 Arguments.of(SHOP.extension("postgres", ""), "no name"),
-Arguments.of(SHOP.extension("postgres", "ai"), "has no 'ai'"),
-Arguments.of(SHOP.extension("postgres", "auto_explain"), ".config(\"shared_preload_libraries\", \"auto_explain\")"),
+                Arguments.of(SHOP.extension("postgres", "ai"), "has no 'ai'"),
+                Arguments.of(
+                        SHOP.extension("postgres", "auto_explain"),
+                        ".config(\"shared_preload_libraries\", \"auto_explain\")"),
                 Arguments.of(SHOP.login("orders").extension("order", "vector"), "did you mean orders?"),
                 Arguments.of(
                         SHOP.login("a").extension("postgres", "pg_cron").extension("a", "pg_cron"),
@@ -129,20 +131,23 @@ Arguments.of(SHOP.extension("postgres", "auto_explain"), ".config(\"shared_prelo
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"auto_explain", "auto_explain,", ", ,auto_explain"})
-void aStrayCommaUnloadsNoLibrary(String libraries) {
-PostgreSqlStack stack = SHOP.config("shared_preload_libraries", libraries);
-assertThat(stack.yaml()).contains("libraries\": \"auto_explain\"");
-assertThat(stack.extension("postgres", "pgaudit").yaml()).contains("libraries\": \"auto_explain,pgaudit\"");
-}
+    @ValueSource(strings = {"auto_explain", "auto_explain,", ", ,auto_explain"})
+    void aStrayCommaUnloadsNoLibrary(String libraries) {
+        PostgreSqlStack stack = SHOP.config("shared_preload_libraries", libraries);
+        assertThat(stack.yaml()).contains("libraries\": \"auto_explain\"");
+        assertThat(stack.extension("postgres", "pgaudit").yaml()).contains("libraries\": \"auto_explain,pgaudit\"");
+    }
 
-@Test
-void theImageMayHaveExtensionsThatTheListLacks() {
-assertThat(SHOP.extension("postgres", "pg_uuidv7").extension("postgres", "roaringbitmap").findings()).isEmpty();
-assertThat(SHOP.extension("postgres", "pg_partman").yaml()).contains("pg_partman");
-}
+    @Test
+    void theImageMayHaveExtensionsThatTheListLacks() {
+        assertThat(SHOP.extension("postgres", "pg_uuidv7")
+                        .extension("postgres", "roaringbitmap")
+                        .findings())
+                .isEmpty();
+        assertThat(SHOP.extension("postgres", "pg_partman").yaml()).contains("pg_partman");
+    }
 
-@Test
+    @Test
     void clientsGetUrls() {
         assertThat(SHOP.clientView().jdbcUrl("a b/c"))
                 .isEqualTo(

@@ -59,6 +59,8 @@ class PostgreSqlPlanTest {
                         "shop-pg-start",
                         "delete pvc data-shop-1",
                         "--replicas=2",
+                        "wait pod/shop-0",
+                        "synchronous_commit=local",
                         "vacuumdb",
                         "shop-backup-upgraded",
                         "delete pvc data-shop-2",
@@ -110,6 +112,23 @@ class PostgreSqlPlanTest {
         String pooled = Manifests.of(SHOP.pooler(), orders).yaml();
         assertThat(plan(direct, pooled)).containsSubsequence("status deployment/shop-pooler", "Apply the clients");
         assertThat(plan(pooled, direct)).containsSubsequence("status deployment/orders", "NOLOGIN");
+    }
+
+    @Test
+    void anotherImageIsCheckedOnlyForTimescaleDb() throws IOException {
+        String older = "timescale/timescaledb-ha:pg18.7-ts2.31.0-oss";
+        PostgreSqlStack series = SHOP.extension("postgres", "timescaledb");
+        assertThat(plan(series.image(older).yaml(), series.yaml()))
+                .containsSubsequence("shop-pg-libs", "kubectl apply")
+                .doesNotContain("At risk");
+        assertThat(plan(series.yaml(), series.memory("8Gi").yaml())).doesNotContain("shop-pg-libs");
+        assertThat(plan(SHOP.image(older).yaml(), SHOP.yaml())).doesNotContain("shop-pg-libs");
+    }
+
+    @Test
+    void version15HasTheLastTimescaleDbThatSupportsIt() throws IOException {
+        assertThat(run("import", file("release.yaml", ChartRelease.HA.yaml().replace(":18.0.0", ":15.4.0"))))
+                .containsPattern("pg15\\.\\d+-ts2\\.28\\.");
     }
 
     @Test

@@ -20,6 +20,8 @@ record Evidence(Store store, Membership membership) {
                     .formatted(members.map(name -> "\"rabbit@" + name + ".mq\"").toList());
         } else if (command.endsWith("SHOW server_version")) {
             return Store.text(asked, "/spec/containers/0/image").replaceFirst(".*:pg", "");
+        } else if (command.contains("end of obstacles")) {
+            return "end of obstacles\n";
         } else if (command.contains("_cat/health")) {
             return "green";
         }

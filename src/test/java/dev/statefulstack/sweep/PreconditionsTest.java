@@ -167,6 +167,23 @@ class PreconditionsTest {
     }
 
     @Test
+    void aSlotThatAppearsAfterTheRehearsalPreventsTheDowntime() {
+        stopUpgradeAt("patronictl switchover");
+
+        assertThat(resumeWith("end of obstacles", answer -> "the logical replication slot cdc exists\n" + answer))
+                .contains("on db-0, the logical replication slot cdc exists");
+        assertThat(cluster.store.objects).containsKeys("pod/db-0", "pod/db-1", "pod/db-2");
+        assertThat(resume())
+                .containsSubsequence(
+                        "wait pod/db-0",
+                        "vacuumdb",
+                        "db-backup-upgraded",
+                        "rollout status",
+                        "delete pvc data-db-2",
+                        "applied");
+    }
+
+    @Test
     void theLastOldVolumeStaysUnlessThePrimaryRunsTheNewVersion() {
         stopUpgradeAt("delete pvc data-db-2");
 

@@ -69,7 +69,7 @@ class UnfinishedOperationsTest {
                 Environment.only(NEW.memory("9Gi"))
                         .registry("mirror.example.com")
                         .yaml());
-        user.interrupts(applying(NEW, ZK), "rollout status").interrupts(corrected, "vacuumdb");
+        user.interrupts(applying(NEW, ZK), "wait pod/db-0").interrupts(corrected, "vacuumdb");
 
         assertThat(user.field("statefulset/db", CONTAINER + "/image")).startsWith("mirror.example.com/");
         assertThat(user.field("statefulset/db", CONTAINER + "/resources/limits/memory"))

@@ -276,7 +276,7 @@ final class Execution {
         Document manifest = action.target();
         if (manifest != null
                 && manifest.kind().equals("StatefulSet")
-                && action.operation() instanceof Wait.RolledOut
+                && (action.operation() instanceof Wait.RolledOut || action.operation() instanceof Wait.PodReady)
                 && resolution(manifest).filter(Resolution::rewritesTemplate).isPresent()) {
             RunningStack.stuckPods(session, new Workload(manifest))
                     .forEach(pod -> session.run(Actions.deletePod(new Workload(manifest), pod)));
