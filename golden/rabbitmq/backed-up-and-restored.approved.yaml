@@ -1223,6 +1223,9 @@ spec:
         command:
         - bash
         - /etc/statefulstack/gate/gate.sh
+        - sh
+        - -c
+        - "[ `ulimit -Sn` -ge 65536 ] || ulimit -Sn 65536 2>/dev/null || ulimit -Sn `ulimit -Hn`; exec \"$0\" \"$@\""
         - docker-entrypoint.sh
         - rabbitmq-server
         ports:
