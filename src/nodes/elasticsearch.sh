@@ -22,6 +22,15 @@ elasticsearch_layer() {
   without server 'python*'
 }
 
+# email_analysis MODULE: adds the analyzer that the security index needs.
+email_analysis() {
+  # Against version 8, whose classes the build's Java can read.
+  reads "$here/images/EmailAnalysis.java"
+  javac -proc:none -d email-analysis -cp "$checkout/target/servers/elasticsearch-8.19/lib/*" "$here/images/EmailAnalysis.java"
+  jar --create --file "server/$home/lib/email-analysis-$(jar_version "$1" elasticsearch).jar" -C email-analysis .
+  rm -r email-analysis
+}
+
 # elasticsearch_image MODULE
 elasticsearch_image() {
   image "docker.elastic.co/elasticsearch/elasticsearch:$(jar_version "$1" elasticsearch)" '"User":"1000:0",

@@ -1,21 +1,3 @@
 # Kafka of Maven Central: the default version, and one to upgrade from.
-# Source: apache/kafka docker/jvm/Dockerfile, on Temurin's Alpine image, which has GNU's coreutils and OpenSSL.
-# shellcheck disable=SC2154 # images.sh sets "here", and kafka/layers.sh "temurin".
-. "$here/images/kafka/layers.sh"
-java_21 jre
-busybox alpine
-# The image has procps.
-rm -f alpine/usr/bin/{kill,pgrep,pkill,ps}
-for program in cmp diff gzip nc tar vi wget which; do ln -sf busybox "alpine/usr/bin/$program"; done
-sed -i '/^appuser:/s#:/home:#:/home/appuser:#' jre/etc/passwd
-for module in kafka-4.4 kafka-3.9; do
-  scripts $module apache-kafka
-  kafka $module $module /opt/kafka/libs /opt/kafka/bin/kafka-%.sh /opt/kafka/config /opt/kafka/logs
-  cp $module/opt/kafka/config/*log4j* $module/etc/kafka/docker
-  mkdir -p $module/{home/appuser,usr/logs,mnt/shared/config,var/lib/kafka/data,etc/kafka/secrets}
-  owned 1000:1000 755 $module/{home/appuser,usr/logs,opt/kafka{,/bin,/libs,/config,/logs},mnt/shared/config}
-  owned 1000:1000 644 $module/opt/kafka/config/*
-  owned 1000:0 775 $module/{var/lib/kafka{,/data},etc/kafka{,/secrets,/docker}}
-  image "apache/kafka:$(jar_version $module kafka_2.13)" '"User":"appuser","Env":['"$temurin"'],"Cmd":["/etc/kafka/docker/run"]' \
-    jre alpine $module
-done
+. "${here:?}/images/kafka/apache.sh"
+apache_kafka kafka-4.4 kafka-3.9

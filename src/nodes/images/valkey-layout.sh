@@ -1,4 +1,4 @@
-# For valkey.sh and the scripts of Redis. Source: debian/Dockerfile of valkey-io/valkey-container and redis/docker-library-redis.
+# For the scripts of Valkey and Redis. Source: debian/Dockerfile of valkey-io/valkey-container and redis/docker-library-redis.
 reads "${here:?}/images/valkey-layout.sh"
 
 # like_upstream PROGRAM: arranges Debian's valkey or redis in the layer "server" as the published image has it.
@@ -20,4 +20,14 @@ like_upstream() {
 settings_of() {
   echo '"Env":["PATH='"${path:?}"'"],"WorkingDir":"/data","Volumes":{"/data":{}},
     "Entrypoint":["docker-entrypoint.sh"],"Cmd":["'"$1"'-server"]'
+}
+
+# valkey SUITE MAJOR: the image of that suite's Valkey.
+valkey() {
+  local name
+  debian server "$1" "valkey-server=$2.*" valkey-sentinel valkey-tools
+  like_upstream valkey
+  # Valkey's "make install" adds the names of Redis.
+  for name in server cli benchmark check-aof check-rdb sentinel; do ln -s "valkey-$name" "server/usr/local/bin/redis-$name"; done
+  image "valkey/valkey:$(version_of valkey-server)" "$(settings_of valkey)" server
 }

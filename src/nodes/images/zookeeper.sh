@@ -1,18 +1,3 @@
-# ZooKeeper of Maven Central. Source of the layout: 31z4/zookeeper-docker 3.9.4/Dockerfile, on Temurin's Ubuntu image.
-# shellcheck disable=SC2154
-version=$(jar_version zookeeper-3.9 zookeeper)
-home=apache-zookeeper-$version-bin
-# The suite is this machine's, as that of the layer "java".
-debian server "$(. /etc/os-release && echo "$VERSION_CODENAME")" curl gosu netcat-openbsd perl-base wget
-ln -s nc.openbsd server/usr/bin/nc
-sed -i 's/appuser/zookeeper/; s#:/home:#:/home/zookeeper:#' server/etc/{passwd,group}
-scripts server zookeeper
-mv server/apache-zookeeper "server/$home"
-# With the test client, which needs the server's Netty for TLS.
-jars server zookeeper-3.9 "$home/lib" clients
-owned 1000:1000 755 server/{conf,data,datalog,logs,"$home"{,/bin,/lib}}
-variables=$(printf ',"%s"' ZOOCFGDIR=/conf ZOO_{CONF_DIR=/conf,DATA_DIR=/data,DATA_LOG_DIR=/datalog,LOG_DIR=/logs} \
-  ZOO_{TICK_TIME=2000,INIT_LIMIT=5,SYNC_LIMIT=2,MAX_CLIENT_CNXNS=60,STANDALONE_ENABLED=true,ADMINSERVER_ENABLED=true} \
-  ZOO_AUTOPURGE_{PURGEINTERVAL=0,SNAPRETAINCOUNT=3})
-image "zookeeper:$version" '"Env":["PATH='"$path:/$home/bin"'"'"$variables"'],"WorkingDir":"/'"$home"'",
-  "Volumes":{"/data":{},"/datalog":{},"/logs":{}},"Entrypoint":["/docker-entrypoint.sh"],"Cmd":["zkServer.sh","start-foreground"]' java server
+# ZooKeeper of Maven Central.
+. "${here:?}/images/zookeeper-layout.sh"
+zookeeper zookeeper-3.9

@@ -13,14 +13,18 @@
 
   <modules>
     <module>kafka-4.4</module>
+    <module>kafka-4.3</module>
     <module>kafka-3.9</module>
     <module>cassandra-5.0</module>
     <module>cassandra-4.1</module>
     <module>clients</module>
     <module>elasticsearch-8.19</module>
+    <module>elasticsearch-8.19-secure</module>
     <module>elasticsearch-9.5</module>
     <module>opensearch-2.19</module>
     <module>zookeeper-3.9</module>
+    <module>zookeeper-3.9.4</module>
+    <module>zookeeper-3.8</module>
   </modules>
 
   <properties>

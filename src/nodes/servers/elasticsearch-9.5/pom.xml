@@ -10,6 +10,7 @@
     <version>1</version>
   </parent>
   <artifactId>elasticsearch-9.5</artifactId>
+  <packaging>pom</packaging>
 
   <properties>
     <elasticsearch.version>9.5.3</elasticsearch.version>

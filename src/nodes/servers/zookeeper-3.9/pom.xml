@@ -9,12 +9,17 @@
     <version>1</version>
   </parent>
   <artifactId>zookeeper-3.9</artifactId>
+  <packaging>pom</packaging>
+
+  <properties>
+    <zookeeper.version>3.9.7</zookeeper.version>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.9.7</version>
+      <version>${zookeeper.version}</version>
     </dependency>
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
