@@ -93,6 +93,7 @@ nav:
       - Scale and recover: day-2-operations.md
       - Move data: moving-data.md
       - Checks in procedures: procedures.md
+      - Upgrade a server: server-upgrades.md
       - Upgrade statefulstack: upgrade.md
       - Uninstall a stack: uninstall.md
   - Systems:

@@ -2,7 +2,10 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.kube.Await;
+import dev.statefulstack.stack.AnyStack;
+import dev.statefulstack.stack.ServerBase;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +26,7 @@ final class Application {
     /** The errors that say that its credentials are wrong, or that it does not trust the server. */
     final List<String> refusals = new CopyOnWriteArrayList<>();
 
-    private final SecuringRun run;
+    private final Host run;
     private final Protocol protocol;
     private final List<Client> clients = new ArrayList<>();
     private String pod = "";
@@ -31,9 +34,35 @@ final class Application {
     private Protocol.@Nullable Session session;
     private long lastProgress;
 
-    Application(SecuringRun run, Protocol protocol) {
+    Application(Host run, Protocol protocol) {
         this.run = run;
         this.protocol = protocol;
+    }
+
+    /** The test that runs it. */
+    interface Host {
+        /** Runs kubectl in the application's namespace, and returns its output. */
+        String kubectl(String arguments);
+
+        /** Writes a file where kubectl finds it, and returns its name. */
+        String file(String name, String text);
+
+        /** Starts a program in a pod. */
+        Client exec(String pod, List<String> program);
+    }
+
+    static AnyStack stack(String namespace, Protocol protocol, ServerBase<?> server) {
+        return StatefulStack.deployment("orders")
+                .namespace(namespace)
+                .image(protocol.image())
+                .replicas(1)
+                .cpu("100m")
+                .memory("1Gi")
+                .user(1000)
+                .scratch("/tmp")
+                .command("sleep", "infinity")
+                .grace(3)
+                .uses(server);
     }
 
     synchronized Map<String, String> values() {

@@ -3,28 +3,39 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ControlPlane.Result;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs {@code statefulstack apply} on a scenario's manifests, as a process. Its output is in the scenario's {@code apply.log}. */
 final class Applies {
-    private static final String APPLY = NamespaceAdmin.JAVA
-            + "dev.statefulstack.Main apply --yes --prune --delete-data --end-rollback manifests.yaml";
     private static final int PAUSED = 3;
     private static final Pattern MANUAL_STEP =
             Pattern.compile("paused before step \\d+: it needs a person.* (--done \\w+)\\n.*\\n((?:    .*\\n)*)");
 
     private final Scenario scenario;
+    private final String apply;
 
     Applies(Scenario scenario) {
+        this(scenario, "--delete-data --end-rollback");
+    }
+
+    Applies(Scenario scenario, String flags) {
         this.scenario = scenario;
+        apply = NamespaceAdmin.JAVA + "dev.statefulstack.Main apply --yes --prune " + flags + " manifests.yaml";
     }
 
     /** At a manual step, it types the printed commands and continues. Returns the output of the last run. */
     String run() {
+        return run(command -> command + " 2>&1 | tee -a apply.log");
+    }
+
+    private String run(UnaryOperator<String> script) {
         StringBuilder done = new StringBuilder();
         while (true) {
-            Result result = scenario.run(APPLY + done + " 2>&1 | tee -a apply.log");
+            // It may run several rollouts, and has its own timeout for each.
+            Result result = scenario.run(script.apply(apply + done), Duration.ofHours(1));
             Matcher step = MANUAL_STEP.matcher(result.out());
             if (result.exitCode() != PAUSED || !step.find()) {
                 assertThat(result.exitCode()).as(result.out()).isZero();
@@ -37,10 +48,23 @@ final class Applies {
 
     /** Sends SIGKILL as soon as a line of the progress matches the extended regular expression. */
     void killAt(String line) {
-        scenario.type(killed(APPLY, line));
+        scenario.type(killed(apply, line));
     }
 
-    /** The shell commands that do so to any command with such a progress. */
+    /** As {@link #run()}, but sends SIGKILL as soon as the waiting shell command ends. */
+    void killAfter(String wait) {
+        run(command -> """
+                %s >killed.log 2>&1 &
+                %s &
+                status=0
+                wait -n || status=$?
+                kill -KILL $(jobs -pr) || true
+                tee -a apply.log <killed.log
+                exit $status
+                """.formatted(command, wait));
+    }
+
+    /** Returns the shell commands that kill any command at a line of its progress. */
     static String killed(String command, String line) {
         return """
                 : >killed.log

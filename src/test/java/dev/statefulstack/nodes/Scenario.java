@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -30,18 +31,17 @@ import org.jspecify.annotations.Nullable;
  * <p>During a stage the doctor may name no false cause. After it all pods are ready, {@code doctor --ask-servers} has no complaint,
  * {@code plan --live} finds no difference, the client writes again, and all that was ever acknowledged is there.
  */
-public final class Scenario implements AutoCloseable {
+public final class Scenario implements AutoCloseable, Application.Host {
     /** Between two tries: each takes the processor from the servers. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
-    private static final int SECONDS_BETWEEN_ROUNDS = 10;
     private static final Pattern END_OF_COMMAND = Pattern.compile("(?<![&|\\\\])\n");
     private static final Pattern IMAGE = Pattern.compile("(?m)(?<= image: )\\S+:\\S+$");
 
     private final RealNodes cluster = RealNodes.get();
     private final String system;
     private final List<String> images = new ArrayList<>();
-    private final List<Client> clients = new ArrayList<>();
+    private final List<Client> clients = new CopyOnWriteArrayList<>();
     private final Path folder;
     private final Rounds rounds;
     private final Resident statefulstack;
@@ -50,6 +50,7 @@ public final class Scenario implements AutoCloseable {
     private Runnable caughtUp = () -> {};
     private String unanswered = "";
     private String prelude = "";
+    private Duration betweenRounds = Duration.ofSeconds(10);
     private boolean mayLose;
     private String lastDiagnosis = "";
 
@@ -69,7 +70,11 @@ public final class Scenario implements AutoCloseable {
 
     /** Runs commands in the scenario's own folder. */
     public Result run(String commands) {
-        return cluster.run("cd '" + folder + "'\n" + prelude + commands);
+        return run(commands, RealNodes.LONG);
+    }
+
+    Result run(String commands, Duration limit) {
+        return cluster.run("cd '" + folder + "'\n" + prelude + commands, limit);
     }
 
     /** Runs commands that have to succeed, and returns what they print. */
@@ -82,6 +87,7 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** Writes a file into that folder. An image that could not be made gets the tag of the version that could. */
+    @Override
     public String file(String name, String text) {
         String made = withImages(text, images);
         try {
@@ -90,6 +96,11 @@ public final class Scenario implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the name that an image gets in {@link #file}. */
+    String built(String image) {
+        return made(image, images);
     }
 
     static String withImages(String yaml, List<String> images) {
@@ -169,13 +180,26 @@ public final class Scenario implements AutoCloseable {
                                 .replace("NODE", cluster.clientNode())
                                 .replace("IMAGE", image))
                 + "\nkubectl -n production rollout status daemonset/" + name);
-        ProcessBuilder exec = cluster.command("kubectl", "-n", Namespace.NAME, "exec", "-i", "daemonset/" + name, "--");
+        return exec("daemonset/" + name, program);
+    }
+
+    @Override
+    public Client exec(String pod, List<String> program) {
+        ProcessBuilder exec = cluster.command("kubectl", "-n", Namespace.NAME, "exec", "-i", pod, "--");
         exec.command().addAll(program);
-        Client client = new Client(exec.redirectError(
-                        folder.resolve("client-" + clients.size() + ".log").toFile())
-                .start());
-        clients.add(client);
-        return client;
+        exec.redirectError(folder.resolve("client-" + clients.size() + ".log").toFile());
+        try {
+            Client client = new Client(exec.start());
+            clients.add(client);
+            return client;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String kubectl(String arguments) {
+        return type("kubectl -n " + Namespace.NAME + " " + arguments);
     }
 
     /**
@@ -187,6 +211,21 @@ public final class Scenario implements AutoCloseable {
     public void keepWriting(Consumer<String> write, Supplier<String> read) {
         writes = new Writes(write, read);
         writes.longestWait();
+    }
+
+    /** Returns when the next few writes have been acknowledged. */
+    void awaitWrites() {
+        Objects.requireNonNull(writes).longestWait();
+    }
+
+    /** Sets how often the doctor looks during a stage. Each look takes the processor from the servers. */
+    void diagnoseEvery(Duration pause) {
+        betweenRounds = pause;
+    }
+
+    void stopWriting() {
+        Objects.requireNonNull(writes).stop();
+        writes = null;
     }
 
     /** What an operator waits for after each stage, besides ready pods: an assertion that all members have caught up. */
@@ -454,7 +493,7 @@ public final class Scenario implements AutoCloseable {
         try {
             while (true) {
                 try {
-                    task.get(SECONDS_BETWEEN_ROUNDS, TimeUnit.SECONDS);
+                    task.get(betweenRounds.toSeconds(), TimeUnit.SECONDS);
                     return;
                 } catch (TimeoutException e) {
                     rounds.look();

@@ -2,7 +2,6 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.StatefulStack;
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.plan.Phase;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * mostly wait, so each run has its own namespace, and several can share a cluster. {@code -Dsecuring.from=TEXT} continues a failed run at
  * the stage whose name has that text.
  */
-final class SecuringRun implements AutoCloseable {
+final class SecuringRun implements AutoCloseable, Application.Host {
     static final String MAIN = NamespaceAdmin.JAVA + "dev.statefulstack.Main ";
 
     private final RealNodes cluster;
@@ -82,17 +81,7 @@ final class SecuringRun implements AutoCloseable {
 
     void manifests(ServerBase<?> declared, UnaryOperator<Environment> security) {
         ServerBase<?> server = declared.namespace(namespace).cpu("100m");
-        AnyStack orders = StatefulStack.deployment("orders")
-                .namespace(namespace)
-                .image(protocol.image())
-                .replicas(1)
-                .cpu("100m")
-                .memory("1Gi")
-                .user(1000)
-                .scratch("/tmp")
-                .command("sleep", "infinity")
-                .grace(3)
-                .uses(server);
+        AnyStack orders = Application.stack(namespace, protocol, server);
         file(
                 "manifests.yaml",
                 Scenario.withImages(
@@ -283,7 +272,8 @@ final class SecuringRun implements AutoCloseable {
         return type(MAIN + arguments + " manifests.yaml 2>&1 | tee -a apply.log");
     }
 
-    String kubectl(String arguments) {
+    @Override
+    public String kubectl(String arguments) {
         return type("kubectl -n " + namespace + " " + arguments);
     }
 
@@ -299,7 +289,8 @@ final class SecuringRun implements AutoCloseable {
         return result.out();
     }
 
-    String file(String name, String text) {
+    @Override
+    public String file(String name, String text) {
         try {
             Files.writeString(folder.resolve(name), text);
             return name;
@@ -308,7 +299,8 @@ final class SecuringRun implements AutoCloseable {
         }
     }
 
-    Client exec(String pod, List<String> program) {
+    @Override
+    public Client exec(String pod, List<String> program) {
         ProcessBuilder exec = cluster.command("kubectl", "-n", namespace, "exec", "-i", pod, "--");
         exec.command().addAll(program);
         try {

@@ -20,12 +20,15 @@ final class SharedDirectory {
 
     SharedDirectory(Scenario scenario) {
         this.scenario = scenario;
-        scenario.type("mkdir -m 777 snapshots");
+        scenario.type("mkdir -p -m 777 snapshots");
+    }
+
+    void start(ElasticsearchStack stack) {
+        start(mountedIn(stack).yaml());
     }
 
     /** The Secrets come first, because a PVC that exists may have data that depends on them. */
-    void start(ElasticsearchStack stack) {
-        String yaml = yaml(stack);
+    void start(String yaml) {
         scenario.type("statefulstack secrets --create " + scenario.file("manifests.yaml", yaml));
         claim();
         scenario.start(yaml);
@@ -48,7 +51,7 @@ final class SharedDirectory {
                 """);
     }
 
-    private static String yaml(ElasticsearchStack stack) {
+    static ElasticsearchStack mountedIn(ElasticsearchStack stack) {
         return stack.edit(
                         ConfigMap.class,
                         stack.name() + "-backup",
@@ -56,8 +59,7 @@ final class SharedDirectory {
                 .edit(
                         StatefulSet.class,
                         stack.name(),
-                        set -> replaceClient(set.getSpec().getTemplate().getSpec()))
-                .yaml();
+                        set -> replaceClient(set.getSpec().getTemplate().getSpec()));
     }
 
     private static void replaceClient(PodSpec pod) {
