@@ -52,7 +52,7 @@ class Versions {
         System.exit(versions.problems.isEmpty() ? 0 : 1);
     }
 
-    /** The newest image of each supported series of each stack, and the images that monitoring, backups and proxies add. */
+    /** The newest image of each supported series of each stack, and the images that monitoring, backups, proxies and Jobs add. */
     private static Set<String> images() throws IOException {
         Set<String> images = new TreeSet<>();
         for (Systems.Known system : Systems.WITH_STACKS) {
@@ -65,6 +65,7 @@ class Versions {
         }
         List<Path> files = new ArrayList<>(List.of(
                 Path.of("golden/etcd/backed-up-and-restored.approved.yaml"),
+                Path.of("golden/kafka/topics.approved.yaml"),
                 Path.of("golden/valkey/proxies.approved.yaml")));
         try (var monitored = Files.newDirectoryStream(Path.of("golden/monitoring"), "*.approved.yaml")) {
             monitored.forEach(files::add);

@@ -1,3 +1,6 @@
 # Kafka of Maven Central: the default version, and one to upgrade from.
 . "${here:?}/images/kafka/apache.sh"
 apache_kafka kafka-4.4 kafka-3.9
+
+# The Jobs compile their program in it.
+image eclipse-temurin:21.0.12_8-jdk-noble '"Env":['"${temurin:?}"'],"Cmd":["jshell"]' jdk

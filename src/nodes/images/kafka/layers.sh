@@ -14,17 +14,41 @@ declare -A kafka_tools=(
   [transactions]=TransactionsCommand
 )
 
-# java_21 LAYER: a whole system with Temurin's paths. The bootstrap gate uses the file server of this Java.
+# java_21 LAYER: a whole system with Temurin's paths and a JRE, and the same with a JDK as the layer "jdk". The bootstrap gate uses the
+# file server of this Java.
 java_21() {
-  local home
+  local home runtime
   home=/usr/lib/jvm/java-21-openjdk-$(dpkg --print-architecture)
-  debian "$1" trixie openjdk-21-jre-headless
-  quick_java "$1" "$home"
-  mkdir -p "$1/opt/java/openjdk/bin"
-  mv "$1/usr/local/bin/java" "$1/opt/java/openjdk/bin"
-  ln -s "$home/bin/keytool" "$1/opt/java/openjdk/bin"
-  without "$1" 'perl*' 'python*'
+  debian jdk trixie openjdk-21-jdk-headless
+  quick_java jdk "$home"
+  mkdir -p jdk/opt/java/openjdk/bin
+  mv jdk/usr/local/bin/java jdk/opt/java/openjdk/bin
+  ln -s "$home/bin/keytool" jdk/opt/java/openjdk/bin
+  without jdk 'perl*' 'python*'
+  runtime=$downloads-jre
+  once "$runtime" link_jre "$PWD/jdk" "$home"
+  rm -r "jdk$home/jmods"
+  cp -al jdk "$1"
+  ln -s "$home/bin/javac" jdk/opt/java/openjdk/bin
+  find "$1$home/bin" -type f ! -name java ! -name keytool -delete
+  rm "$1$home"/lib/{modules,server/*.jsa}
+  cp "$runtime/modules" "$1$home/lib"
+  cp "$runtime/classes.jsa" "$1$home/lib/server"
 }
+
+# link_jre LAYER HOME: the modules without the compiler and the other tools, which even Debian's JRE has, and their class archive.
+link_jre() {
+  local modules
+  modules=$(basename -s .jmod "$1$2"/jmods/*.jmod |
+    grep -vE '^jdk\.(attach|compiler|editpad|hotspot\.agent|internal\.(ed|le|opt|jvmstat)|j(artool|avadoc|cmd|console|deps|di|link|package|shell|statd))$' |
+    paste -sd,)
+  # Without /proc, the launcher does not find its libraries.
+  LD_LIBRARY_PATH=$2/lib chroot "$1" "$2/bin/jlink" -J-XX:TieredStopAtLevel=1 --output /tmp/jre --add-modules "$modules"
+  LD_LIBRARY_PATH=/tmp/jre/lib chroot "$1" /tmp/jre/bin/java -Xshare:dump >/dev/null
+  mv "$1"/tmp/jre/lib/{modules,server/classes.jsa} .
+  rm -r "$1/tmp/jre"
+}
+
 # shellcheck disable=SC2034
 temurin='"PATH=/opt/java/openjdk/bin:'$path':/sbin:/bin","JAVA_HOME=/opt/java/openjdk","LANG=en_US.UTF-8"'
 

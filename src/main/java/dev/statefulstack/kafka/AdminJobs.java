@@ -18,31 +18,38 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** The Jobs that run Kafka's tools. They connect to the inter-broker listener as a broker, so they need no user of their own. */
+/** The Jobs that run Kafka's tools or the {@link AdminProgram}. They connect to the inter-broker listener as a broker, so they need no user of their own. */
 record AdminJobs(Settings settings, KafkaImage image, NodeGroup brokers) {
     /** The maximum number of bootstrap servers, so that adding brokers does not change a Job. */
     private static final int BOOTSTRAP = 3;
 
-    /** @param more mounts in addition to those of the listener */
-    AdminClient client(List<Storage.Files> more) {
+    /** Returns the client for the {@link AdminProgram}, with mounts in addition to those of the listener. */
+    AdminClient program(List<Storage.Files> more) {
+        return client(
+                AdminProgram.image(settings),
+                Env.of("BOOTSTRAP_SERVERS", bootstrapServers()),
+                more,
+                List.of(AdminProgram.libraries(settings, image)));
+    }
+
+    private AdminClient client(String runsIn, Env variable, List<Storage.Files> more, List<Storage.Copy> copies) {
         Listener internal = brokers.ofJobs();
-        // By default the tools create a log directory in the read-only installation.
-        List<Env> env =
-                new ArrayList<>(List.of(Env.of("CLIENT_CONFIG", clientConfig(internal)), Env.of("LOG_DIR", "/tmp")));
+        List<Env> env = new ArrayList<>(List.of(Env.of("CLIENT_CONFIG", clientConfig(internal)), variable));
         if (KafkaSecurityMode.of(settings).keepsFormerUsers()
                 && !Passwords.formerUsers(settings).isEmpty()) {
             env.add(Env.of(SecurePaths.TAKEN_USERS, String.join(" ", Passwords.formerUsers(settings))));
         }
         Container container = new Container(
                 KafkaPlanner.CONTAINER,
-                settings.image(),
+                runsIn,
                 Container.Command.OF_IMAGE,
                 env,
                 new Resources("100m", null, "512Mi"),
                 new Container.Security(settings.user(image.contract().user()), true));
         List<Storage.Files> files = new ArrayList<>(internal.files());
         files.addAll(more);
-        Storage storage = new Storage(List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)), files);
+        Storage storage =
+                new Storage(List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)), files, copies);
         // A scheduled Job of the phase before may still run, and needs the other listener.
         List<Port> ports = new ArrayList<>();
         for (Listener listener : brokers.listeners()) {
@@ -62,7 +69,9 @@ record AdminJobs(Settings settings, KafkaImage image, NodeGroup brokers) {
         String script = Template.load("kafka/" + purpose + ".sh")
                 .fill("tool", image.contract().configs());
         Container.Command command = new Container.Command(List.of("bash", "-ec", script, purpose), arguments);
-        return client(List.of()).task(purpose, command, env, List.of(), schedule);
+        // By default the tools create a log directory in the read-only installation.
+        return client(settings.image(), Env.of("LOG_DIR", "/tmp"), List.of(), List.of())
+                .task(purpose, command, env, List.of(), schedule);
     }
 
     /** Pod addresses, because the certificate covers them and the client Service lacks the inter-broker port. */

@@ -16,6 +16,8 @@ import java.util.TreeMap;
  * The Job's input, which {@code plan} also reads. Its lines are sorted, so the order of calls does not change it:
  *
  * <pre>
+ * default-factor 3
+ * authorizer
  * topic orders 12 3
  * config orders retention.ms 86400000
  * quota users mailer consumer_byte_rate 1048576
@@ -30,12 +32,16 @@ final class Declarations {
     private final Map<String, KafkaOptions.Quota> quotas = new TreeMap<>();
     private final List<String> grants = new ArrayList<>();
 
-    private Declarations() {}
+    /** The lines about the whole Kafka cluster. */
+private String header = "";
+
+private Declarations() {}
 
     static Declarations of(Settings settings) {
         Options options = settings.options();
         boolean isSmall = options.find(KafkaOptions.SMALL_TOPICS) != null;
         Declarations all = new Declarations();
+all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.hasAuthorizer(settings) ? "\nauthorizer\n" : "\n");
         for (KafkaOptions.Topic topic : options.values(KafkaOptions.TOPIC)) {
             all.topics.put(
                     topic.name(), isSmall ? new KafkaOptions.Topic(topic.name(), topic.partitions(), null) : topic);
@@ -98,7 +104,7 @@ final class Declarations {
     }
 
     String text() {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(header);
         topics.forEach((name, topic) -> {
             text.append("topic " + name + " " + topic.partitions())
                     .append(topic.factor() == null ? "\n" : " " + topic.factor() + "\n");

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param first the oldest supported Kafka version of this family
  * @param run the image's default command, which wrapper scripts must exec
  * @param configs the path of {@code kafka-configs}, which writes SCRAM users and other dynamic configuration
+ * @param libraries the directory with Kafka's jars
  * @param user numeric id of the image's user and group
  * @param scratch directories that the image writes to, apart from the data directory
  * @param logsToFiles whether the server logs to files by default
@@ -25,6 +26,7 @@ record ImageFamily(
         Version first,
         String run,
         String configs,
+        String libraries,
         long user,
         List<Storage.Scratch> scratch,
         boolean logsToFiles,
@@ -39,6 +41,7 @@ record ImageFamily(
             Version.of(3, 7, 0),
             "/etc/kafka/docker/run",
             "/opt/kafka/bin/kafka-configs.sh",
+            "/opt/kafka/libs",
             1000,
             List.of(
                     // The wrapper renders server.properties and copies its log4j files into this directory.
@@ -60,6 +63,7 @@ record ImageFamily(
             Version.of(3, 6, 0),
             "/etc/confluent/docker/run",
             "kafka-configs",
+            "/usr/share/java/kafka",
             1000,
             List.of(
                     // kafka.properties and the log4j files are rendered here, from templates elsewhere.

@@ -57,7 +57,8 @@ final class KafkaOptions {
             Option.holding("plain", "users", plain -> plain.users().keySet());
     static final Option<MemberPasswords> MEMBER_PASSWORDS = Option.of("memberPasswords");
 
-    static final Option<Topic> TOPIC = Option.of("topic");
+    static final Option<String> JDK_IMAGE = Option.of("jdkImage");
+static final Option<Topic> TOPIC = Option.of("topic");
     static final Option<TopicConfig> TOPIC_CONFIG = Option.of("topicConfig");
     static final Option<Quota> QUOTA = Option.of("userQuota");
     static final Option<Quota> CLIENT_QUOTA = QUOTA.called("clientQuota");

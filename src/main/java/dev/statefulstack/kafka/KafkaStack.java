@@ -534,6 +534,15 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     /**
+     * Sets the image of the Job that maintains topics and logins. It needs {@code sh}, and {@code java} and {@code javac} of version 17
+     * to 21. Default: Eclipse Temurin 21.
+     */
+public KafkaStack jdkImage(String image) { return set(KafkaOptions.JDK_IMAGE, image); }
+
+/** Undoes {@link #jdkImage}. */
+public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
+
+/**
      * Limits a user on each broker, or replaces an earlier value.
      *
      * @param user a login or another user; {@code "*"} for each user without a quota of its own

@@ -3,19 +3,17 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The topics, users, ACLs and quotas that the Job maintains with {@code templates/kafka/reconcile.sh}. */
+/** The topics, users, ACLs and quotas that the Job maintains with the {@link AdminProgram}. */
 final class KafkaState {
     /** The topic in which the Job lists what it has set. No login can own this name. */
     static final String LEDGER = "_statefulstack";
 
-    private static final String SCRIPT = "reconcile.sh";
+    
 
     private KafkaState() {}
 
@@ -45,43 +43,14 @@ final class KafkaState {
             return null;
         }
         AdminJobs jobs = new KafkaPlanner(settings).adminJobs();
-        Map<String, String> files = new TreeMap<>();
-        files.put(SCRIPT, script(jobs, settings));
+        Map<String, String> files = AdminProgram.files("Reconcile", "Declared", "Ledger", "Topics", "Users", "Acls", "Quotas", "Report", "Clients");
         files.put(Declarations.FILE, Declarations.of(settings).text());
         return new DesiredState(
-                jobs.client(
+                jobs.program(
                         hasAdministrator ? List.of(Security.adminPasswordFile(security.adminPassword())) : List.of()),
                 files,
-                List.of("bash", DesiredState.path(SCRIPT)));
+                AdminProgram.command(SecurePaths.DESIRED_STATE, "Reconcile", SecurePaths.ROOT, "/dev/termination-log"));
     }
 
-    private static String script(AdminJobs jobs, Settings settings) {
-        String[] tool = jobs.image().contract().tool("|").split("\\|", -1);
-        return Template.load("kafka/" + SCRIPT)
-                .fill(
-                        "servers",
-                        jobs.bootstrapServers(),
-                        "prefix",
-                        tool[0],
-                        "suffix",
-                        tool[1],
-                        "ledger",
-                        LEDGER,
-                        "factor",
-                        Integer.toString(Math.min(3, settings.replicas())),
-                        "authorizer",
-                        Boolean.toString(hasAuthorizer(settings)),
-                        "declared",
-                        DesiredState.path(Declarations.FILE),
-                        "logins",
-                        DesiredState.path(DesiredState.LOGINS),
-                        "secrets",
-                        SecurePaths.LOGINS,
-                        "admin",
-                        SecurePaths.ADMIN_PASSWORD,
-                        "key",
-                        KafkaSecurityMode.of(settings).hasSecureListeners()
-                                ? SecurePaths.MEMBERS + "/tls.key"
-                                : "/dev/null");
-    }
+    
 }

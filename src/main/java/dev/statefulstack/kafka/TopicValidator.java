@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Validates topics, their settings, and the grants that name them. */
+/** Validates topics, their settings, the grants that name them, and the image of their Job. */
 final class TopicValidator extends ChecksBase {
     private static final Rule ILLEGAL = Rule.fatal(
             "kafka-topic-illegal",
@@ -60,7 +60,9 @@ final class TopicValidator extends ChecksBase {
     }
 
     void run() {
-        Map<String, String> byMetricName = new HashMap<>();
+        Setting<String> jdk = settings.options().setting(KafkaOptions.JDK_IMAGE);
+if (jdk != null && jdk.value() != null) { image(jdk, jdk.get()); }
+Map<String, String> byMetricName = new HashMap<>();
         for (Setting<KafkaOptions.Topic> setting : settings.options().given(KafkaOptions.TOPIC)) {
             String name = setting.get().name();
             name(setting, name, byMetricName.putIfAbsent(name.replace('.', '_'), name));

@@ -121,12 +121,19 @@ public record Storage(
     }
 
     /**
-     * A read-only directory with one file of another image, copied there before the member starts. The image needs the
+     * A read-only directory with files of another image, copied there before the member starts. The image needs the
      * command {@code cp}.
      *
-     * @param file absolute path in the image; it keeps its name
+     * @param file absolute path in the image; it keeps its name. Or patterns with {@code *}, separated by spaces, which need {@code sh}
      */
     public record Copy(String name, String mountPath, String sizeLimit, String image, String file) {
+        /** Returns the command that copies, without its last argument: the target. Without -R, cp follows symbolic links. */
+        public String[] command() {
+            return file.indexOf('*') < 0
+                    ? new String[] {"cp", "-f", file}
+                    : new String[] {"sh", "-c", "cp -f " + file + " \"$1\"", "copy"};
+        }
+
         /** A copy of {@code busybox}. The musl variant is linked statically, so it runs in any image. */
         public static Copy ofShell(String name, String mountPath) {
             return new Copy(name, mountPath, "8Mi", "busybox:1.37.0-musl", "/bin/busybox");

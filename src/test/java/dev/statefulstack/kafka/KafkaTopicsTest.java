@@ -30,7 +30,8 @@ class KafkaTopicsTest {
                 error(OPEN.topic("x".repeat(250), 1), "kafka-topic-illegal", "249"),
                 error(OPEN.topic("__consumer_offsets", 1), "kafka-topic-illegal", "reserved"),
                 error(OPEN.topic("a.b", 1).topic("a_b", 1), "kafka-topic-illegal", "collides with 'a.b'"),
-                error(OPEN.topic("orders", 0), "kafka-topic-illegal", "0 partitions"),
+                error(ORDERS.jdkImage("my jdk"), "image-illegal", "'my jdk'"),
+error(OPEN.topic("orders", 0), "kafka-topic-illegal", "0 partitions"),
                 error(OPEN.topic("orders", 1, 4), "kafka-topic-illegal", "3 brokers"),
                 warning(OPEN.topic("orders", 1, 2), "kafka-topic-without-spare-replica", "is 2"),
                 error(ORDERS.topicConfig("order", "retention.ms", "1"), "kafka-topic-config-illegal", "\"orders\"?"),
@@ -176,4 +177,11 @@ class KafkaTopicsTest {
         assertThat(verdicts(OPEN.clientQuota("batch", "producer_byte_rate", "1Mi"), OPEN))
                 .containsExactly("ignored: still in effect: producer_byte_rate of batch");
     }
+
+@Test void theJdkImageFollowsTheRegistryAndRestartsNoServer() {
+ assertThat(Environment.only(ORDERS).registry("mirror.example.com").yaml()).contains("image: mirror.example.com/library/" + AdminProgram.JDK).doesNotContain("image: apache/");
+ KafkaStack custom = ORDERS.jdkImage("registry.example.com/jdk:21");
+ assertThat(custom.yaml()).contains("image: registry.example.com/jdk:21").doesNotContain(AdminProgram.JDK);
+ assertThat(change(ORDERS, custom).has(List.of(Effect.ROLLS))).isFalse();
+}
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Environment;
@@ -34,7 +35,9 @@ class PreflightTest {
             Procedure.apply("grow", DB.yaml(), DB.storage("8Gi").yaml());
     private static final Procedure REPLACE = Procedure.replace("replace", DB.yaml(), "db-2");
     private static final Procedure RESTART = Procedure.restart("restart", DB.yaml());
-    private static final Map<String, SimulatedCluster> STARTS = new ConcurrentHashMap<>();
+    private static final KafkaStack KAFKA = StatefulStack.kafka("kafka").namespace("shop").topic("orders", 1);
+private static final Procedure NEW_JDK = Procedure.apply("JDK", KAFKA.yaml(), KAFKA.jdkImage("registry.example.com/jdk:21").yaml());
+private static final Map<String, SimulatedCluster> STARTS = new ConcurrentHashMap<>();
 
     private static final Consumer<SimulatedCluster> LOCAL_DISKS = cluster ->
             cluster.store.objects.get("storageclass/standard").put("provisioner", "kubernetes.io/no-provisioner");
@@ -85,7 +88,8 @@ class PreflightTest {
                 row(RESTART, quota("limits.cpu", "0", "8"), "a container has no limits.cpu"),
                 row(GROW, quota("requests.storage", "15Gi", "20Gi"), "need 24Gi of requests.storage"),
                 row(MOVE, quota("fast.storageclass.storage.k8s.io/requests.storage", "0", "10Gi"), "need 15Gi"),
-                row(REPLACE, LOCAL_DISKS, "the new data-db-2 would stay Pending"),
+                row(NEW_JDK, cluster -> cluster.admission.missingImages = ".*jdk:21", "jdk:21 cannot be pulled"),
+row(REPLACE, LOCAL_DISKS, "the new data-db-2 would stay Pending"),
                 row(
                         Procedure.apply(
                                 "registry",
@@ -119,7 +123,8 @@ class PreflightTest {
     static Stream<Object[]> passes() {
         return Stream.of(
                 row(UPGRADE, quota("pods", "3", "4"), "probing timescale/timescaledb-ha:pg18"),
-                row(MOVE, quota("requests.storage", "15Gi", "15Gi"), "the class fast"),
+                row(NEW_JDK, cluster -> {}, "probing registry.example.com/jdk:21"),
+row(MOVE, quota("requests.storage", "15Gi", "15Gi"), "the class fast"),
                 row(
                         RESTART,
                         quota("limits.cpu", "0", "8")

@@ -184,8 +184,8 @@ final class Pods {
             }
         }
         for (Storage.Copy copy : storage.copies()) {
-            // Without -R, cp follows symbolic links.
-            copies.add(copy(main, copy.name(), copy.image(), "cp", "-f", copy.file()));
+
+            copies.add(copy(main, copy.name(), copy.image(), copy.command()));
         }
         List<Storage.Files> secrets = storage.files(Storage.Files.Source.PRIVATE_SECRET);
         if (!secrets.isEmpty()) {

@@ -5,8 +5,10 @@ import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Read;
+import dev.statefulstack.internal.ops.cluster.ReconcileRun;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -18,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds before a procedure's first write what would stop it halfway. It checks, in this order:
@@ -47,7 +50,8 @@ final class Preflight {
     }
 
     /**
-     * Throws {@link StoppedException} if the actions cannot finish. An install or a plain change costs no kubectl call.
+     * Throws {@link StoppedException} if the actions cannot finish. An install or a plain change costs no kubectl call, unless a reconcile Job
+     * gets a new image of its own.
      *
      * @param actions those that have yet to run, in order
      * @param before the former manifests
@@ -55,9 +59,12 @@ final class Preflight {
      */
     static void check(Session session, List<Action> actions, List<Document> before, List<Document> after) {
         Preflight preflight = new Preflight(session, actions, before, after);
-        if (preflight.actions.stream().anyMatch(Preflight::marksProcedure)) {
-            StoppedException.within("the preflight check has failed, so no step was run: ", "", preflight::run);
-        }
+        String failed = "the preflight check has failed, so no step was run: ";
+if (preflight.actions.stream().anyMatch(Preflight::marksProcedure)) {
+ StoppedException.within(failed, "", preflight::run);
+} else {
+ StoppedException.within(failed, "", () -> preflight.probe(List.of()));
+}
     }
 
     /** The same for a command that changes no manifest. */
@@ -85,7 +92,11 @@ final class Preflight {
         new VolumeCheck(this).run(volumes);
         namespaces().forEach(namespace -> new QuotaCheck(this, namespace).run(volumes));
         stopAtObstacles();
-        ProbeJob.of(this, volumes).forEach(probe -> new ProbeRun(this, probe).run());
+        probe(volumes);
+}
+
+private void probe(List<NewVolume> volumes) {
+ProbeJob.of(this, volumes).forEach(probe -> new ProbeRun(this, probe).run());
         stopAtObstacles();
     }
 
@@ -108,7 +119,19 @@ final class Preflight {
         return Schedule.applied(actions);
     }
 
-    Optional<Document> former(Document manifest) {
+    /**
+ * Whether this replaces a stack's resync CronJob, and runs in an image that no server has. No rollout would show that the image is
+ * missing before the former program is gone.
+ */
+boolean replacesReconciler(Workload workload) {
+ if (!workload.document().kind().equals("CronJob") || !ReconcileRun.reconciles(workload.document()) || former(workload.document()).isEmpty()) { return false; }
+ String image = Nodes.text(workload.containers().get(0), "image");
+ return Stream.concat(Workload.in(before).stream(), Workload.in(after).stream().filter(Workload::isStatefulSet))
+   .flatMap(each -> each.allContainers().stream())
+   .noneMatch(container -> Nodes.text(container, "image").equals(image));
+}
+
+Optional<Document> former(Document manifest) {
         return before.stream()
                 .filter(each -> AppliedManifest.isSame(each, manifest))
                 .findFirst();

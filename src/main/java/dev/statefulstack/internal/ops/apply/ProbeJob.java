@@ -31,14 +31,15 @@ record ProbeJob(Workload workload, List<String> images, List<NewVolume> volumes)
     private static final MapNode EMPTY = new MapNode(List.of());
     private static final int TTL_SECONDS = 60;
 
-    /** Returns the probes for the stacks that have a procedure. Each image is pulled once. */
+    /** Returns the probes for the stacks that have a procedure, and for reconcile Jobs with a new image. Each image is pulled once. */
     static List<ProbeJob> of(Preflight preflight, List<NewVolume> volumes) {
         Set<String> stacks = preflight.stacks();
         Set<String> known = new HashSet<>();
         Workload.in(preflight.before).forEach(workload -> known.addAll(images(workload)));
         List<ProbeJob> probes = new ArrayList<>();
         for (Workload workload : Workload.in(preflight.applied())) {
-            if (!stacks.contains(workload.document().stackId()) || workload.replicas() == 0) {
+            if (!(stacks.contains(workload.document().stackId()) || preflight.replacesReconciler(workload))
+                    || workload.replicas() == 0) {
                 continue;
             }
             List<String> images = images(workload).stream().filter(known::add).toList();

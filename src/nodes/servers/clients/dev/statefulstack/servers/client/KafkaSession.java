@@ -45,6 +45,9 @@ final class KafkaSession implements Main.Session {
             case "put" -> put(bootstrap, arguments.get(1), arguments.get(2));
             case "all" -> all(bootstrap, arguments.get(1));
             case "verify" -> verify(bootstrap, arguments.get(1));
+            case "consume" -> consume(bootstrap, arguments.get(1), arguments.get(2), Integer.parseInt(arguments.get(3)));
+            case "transact" -> transact(bootstrap, arguments.get(1), arguments.get(2));
+            case "settings", "acls", "quotas", "users", "meddle", "truncate" -> KafkaContent.run(properties(bootstrap), command, arguments);
             default -> throw new IllegalArgumentException(command);
         };
     }
@@ -157,6 +160,33 @@ final class KafkaSession implements Main.Session {
             }
         }
         return values.toString();
+    }
+
+    /** Reads a number of records of the first partition from where the group has stopped, and commits. */
+    private String consume(String bootstrap, String topic, String group, int count) {
+        Properties properties = properties(bootstrap);
+        properties.putAll(Map.of("group.id", group, "auto.offset.reset", "earliest", "max.poll.records", "1", "enable.auto.commit", "false"));
+        List<String> values = new ArrayList<>();
+        try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(topic, 0)));
+            for (int i = 0; i < count; i++) {
+                values.add(consumer.poll(Duration.ofMinutes(1)).iterator().next().value());
+            }
+            consumer.commitSync();
+        }
+        return values.toString();
+    }
+
+    private String transact(String bootstrap, String topic, String id) throws Exception {
+        Properties properties = properties(bootstrap);
+        properties.setProperty("transactional.id", id);
+        try (var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic, id)).get();
+            producer.commitTransaction();
+        }
+        return id;
     }
 
     /** How many of the acknowledged writes are there, and which are lost. */
