@@ -59,6 +59,7 @@ final class Declared {
                     words[1], Integer.parseInt(words[2]), words.length > 3 ? Optional.of(Short.valueOf(words[3])) : Optional.empty()));
             case "config" -> items.put(Ledger.item("config", words[1], words[2]), words[3]);
             case "grant" -> addAcl(words[1], "LITERAL", words[2], "TOPIC", words[3]);
+            case "acl" -> addAcl(words[1], words[2], words[3], words[4], words[5]);
             case "quota" -> (words[1].equals("users") ? usersOf(words[2]) : List.of(words[2]))
                     .forEach(name -> items.put(Ledger.item("quota", words[1], name, words[3]), words[4]));
             // The ConfigMap has changed since this program was compiled. The container's restart compiles the new one.

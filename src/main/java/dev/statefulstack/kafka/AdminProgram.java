@@ -32,7 +32,9 @@ final class AdminProgram {
         Map<String, String> files = new TreeMap<>();
         files.put(LAUNCHER, Template.load("kafka/admin/" + LAUNCHER).fill());
         for (String name : classes) {
-            files.put(name + ".java", Template.load("kafka/admin/" + name + ".java").fill());
+            files.put(
+                    name + ".java",
+                    Template.load("kafka/admin/" + name + ".java").fill());
         }
         return files;
     }

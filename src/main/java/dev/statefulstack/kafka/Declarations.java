@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * config orders retention.ms 86400000
  * quota users mailer consumer_byte_rate 1048576
  * grant mailer READ orders
+ * acl mailer PREFIXED READ GROUP legacy-
  * </pre>
  */
 final class Declarations {
@@ -58,14 +59,22 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
         if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
             for (Login login : settings.security().logins()) {
                 for (Grant grant : login.grants()) {
-                    all.grants.add(login.name() + (grant.writes() ? " WRITE " : " READ ") + grant.name());
+                    all.grants.add(line(login, grant));
                 }
             }
         }
         return all;
     }
 
-    /** Reads topics, their settings and quotas, and skips lines that it does not understand. */
+    private static String line(Login login, Grant grant) {
+ String operation = grant.writes() ? "WRITE" : "READ";
+ String type = grant.isOfGroup() ? "GROUP" : grant.isOfTransactions() ? "TRANSACTIONAL_ID" : "TOPIC";
+ // The Job of an older version may still run, and would remove the ACL of a grant in another format.
+ return type.equals("TOPIC") && !grant.isPrefix() ? String.join(" ", "grant", login.name(), operation, grant.name())
+   : String.join(" ", "acl", login.name(), grant.isPrefix() ? "PREFIXED" : "LITERAL", operation, type, grant.name());
+}
+
+/** Reads topics, their settings and quotas, and skips lines that it does not understand. */
     static Declarations parse(String text) {
         Declarations all = new Declarations();
         for (String line : text.lines().map(String::strip).toList()) {
@@ -111,7 +120,7 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
             config(name).forEach((key, value) -> text.append("config " + name + " " + key + " " + value + "\n"));
         });
         quotas.forEach((entity, quota) -> text.append("quota " + entity + " " + quota.value() + "\n"));
-        grants.forEach(grant -> text.append("grant " + grant + "\n"));
+        grants.forEach(grant -> text.append(grant + "\n"));
         return text.toString();
     }
 }

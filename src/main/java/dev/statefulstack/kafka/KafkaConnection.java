@@ -4,7 +4,9 @@ import static dev.statefulstack.plan.Framework.QUARKUS;
 import static dev.statefulstack.plan.Framework.SPRING_BOOT;
 
 import dev.statefulstack.plan.Connection;
+import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.Settings;
+import java.util.List;
 
 /**
  * What an application gets from Kafka. Sources: Spring Boot 4.2.1 KafkaProperties; Quarkus 3.33.2 KafkaRuntimeConfigProducer. Quarkus
@@ -14,13 +16,13 @@ final class KafkaConnection {
     private static final String MECHANISM = "SASL_MECHANISM";
     private static final String JAAS = "SASL_JAAS_CONFIG";
 
-    /** The login owns the consumer group of its name. */
+    
     private static final String GROUP = "GROUP_ID";
 
     private KafkaConnection() {}
 
     static Connection of(Settings settings, Connection common) {
-        Connection plain = withSasl(common.with(GROUP, common.login().name()));
+        Connection plain = withSasl(withGroup(common));
         if (settings.options().find(KafkaOptions.CLIENT_CERTIFICATES) != null) {
             plain = plain.with(new Connection.Gap(
                     null,
@@ -48,7 +50,14 @@ final class KafkaConnection {
                 .pass(QUARKUS, "kafka.ssl.truststore.location", Connection.CA_FILE);
     }
 
-    private static Connection withSasl(Connection connection) {
+    /** Adds the login's own group, or else the one that the application is granted. Among several, the application chooses. */
+private static Connection withGroup(Connection connection) {
+ List<Grant> groups = connection.login().grants().stream().filter(Grant::isOfGroup).toList();
+ if (groups.isEmpty()) { return connection.with(GROUP, connection.login().name()); }
+ return groups.size() == 1 && !groups.get(0).isPrefix() ? connection.with(GROUP, groups.get(0).name()) : connection;
+}
+
+private static Connection withSasl(Connection connection) {
         if (!connection.has(Connection.PASSWORD)) {
             return connection;
         }

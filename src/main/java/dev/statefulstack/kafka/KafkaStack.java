@@ -671,7 +671,9 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
                 "declare topics and users in code, and mirror the records into a second cluster with MirrorMaker 2; .withoutBackup() silences this");
     }
 
-    @Override
+    @Override protected boolean hasPatternGrants() { return true; }
+
+@Override
     protected boolean grantsNameLogins() {
         return false;
     }

@@ -141,7 +141,7 @@ final class KafkaValidator extends ChecksBase {
         }
         if (options.setting(KafkaOptions.TOPIC) != null
                 || options.setting(KafkaOptions.TOPIC_CONFIG) != null
-                || options.setting(KafkaOptions.QUOTA) != null
+                || options.setting(KafkaOptions.QUOTA) != null || options.setting(KafkaOptions.JDK_IMAGE) != null
                 || !settings.loginSettings().isEmpty()) {
             new TopicValidator(settings, report, image).run();
             new QuotaValidator(settings, report).run();

@@ -12,6 +12,7 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,7 +48,9 @@ final class TopicValidator extends ChecksBase {
 
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9.,:*+_-]+");
 
-    /** A controller refuses a request that needs more metadata records. */
+    private static final List<String> INTERNAL = List.of(KafkaState.LEDGER, "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
+
+/** A controller refuses a request that needs more metadata records. */
     private static final int MAX_PARTITIONS = 10_000;
 
     private final @Nullable KafkaImage image;
@@ -74,7 +77,10 @@ Map<String, String> byMetricName = new HashMap<>();
         Set<String> logins = new HashSet<>();
         settings.security().logins().forEach(login -> logins.add(login.name()));
         for (Setting<Login> setting : settings.loginSettings()) {
-            setting.get().grants().forEach(grant -> grant(setting, grant, logins));
+            for (Grant grant : setting.get().grants()) {
+ if (grant.isOfGroup() || grant.isOfTransactions() || !NAME.matcher(grant.name()).matches()) { continue; }
+ if (grant.isPrefix()) { checkPrefix(setting, grant, logins); } else { grant(setting, grant, logins); }
+}
         }
     }
 
@@ -85,7 +91,7 @@ Map<String, String> byMetricName = new HashMap<>();
                     setting,
                     "'" + name + "' is not a valid topic name",
                     "use up to 249 letters, digits, dots, dashes and underscores, and start with no dot or dash");
-        } else if (isInternal(name)) {
+        } else if (INTERNAL.contains(name)) {
             add(ILLEGAL, setting, "the name '" + name + "' is reserved", "use a name without leading underscores");
         } else if (similar != null) {
             add(
@@ -96,10 +102,7 @@ Map<String, String> byMetricName = new HashMap<>();
         }
     }
 
-    private static boolean isInternal(String name) {
-        return name.equals(KafkaState.LEDGER)
-                || name.matches("__(consumer_offsets|transaction_state|share_group_state|cluster_metadata)");
-    }
+    
 
     private void size(Setting<?> setting, KafkaOptions.Topic topic) {
         if (topic.partitions() < 1 || topic.partitions() >= MAX_PARTITIONS) {
@@ -163,12 +166,20 @@ Map<String, String> byMetricName = new HashMap<>();
         }
     }
 
-    /** The owner of a topic may create it, so an undeclared name of a login is suspect only if it resembles a declared topic. */
+    private void checkPrefix(Setting<?> setting, Grant grant, Set<String> logins) {
+ String prefix = grant.name();
+ if (INTERNAL.stream().anyMatch(topic -> topic.startsWith(prefix))) {
+  add(ILLEGAL, setting, grant + " covers a reserved topic", "use a longer prefix");
+ } else if (declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix)) && logins.stream().noneMatch(login -> login.startsWith(prefix) || prefix.startsWith(login + "."))) {
+  add(GRANT, setting, grant + " covers no declared topic, and none of a login", "correct the prefix, or declare a topic that starts with it");
+ }
+}
+
+/** The owner of a topic may create it, so an undeclared name of a login is suspect only if it resembles a declared topic. */
     private void grant(Setting<?> setting, Grant grant, Set<String> logins) {
         String name = grant.name();
         if (declared.topics().containsKey(name)
-                || logins.contains(name)
-                || !NAME.matcher(name).matches()) {
+                || logins.contains(name)) {
             return;
         }
         if (name.equals(KafkaState.LEDGER)) {

@@ -17,7 +17,7 @@ public record Login(String name, List<Grant> grants) {
     public Login {
         grants = grants.stream()
                 .distinct()
-                .sorted(Comparator.comparing(Grant::name).thenComparing(Grant::writes))
+                .sorted(Comparator.comparing(Grant::name).thenComparing(Grant::writes).thenComparing(Grant::toString))
                 .toList();
     }
 }

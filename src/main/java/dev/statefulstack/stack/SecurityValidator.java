@@ -203,12 +203,25 @@ final class SecurityValidator extends ChecksBase {
                     "call .secure() on the stack or its environment");
         }
         for (Grant grant : setting.get().grants()) {
-            if (!DATA.matcher(grant.name()).matches()) {
+            boolean isOfClients = grant.isOfGroup() || grant.isOfTransactions();
+            if (!server.hasPatternGrants() && (isOfClients || grant.isPrefix())) {
+                add(
+                        LOGIN,
+                        setting,
+                        grant + " has a meaning only in Kafka",
+                        isOfClients
+                                ? "remove the grant"
+                                : "call Grant." + (grant.writes() ? "write" : "read")
+                                        + "(name) for each login whose data it needs, which covers all of that data");
+            } else if (!DATA.matcher(grant.name()).matches()) {
                 add(
                         LOGIN,
                         setting,
                         grant + " does not name any data",
-                        "name one topic or login with letters, digits, dots, dashes and underscores, without wildcards");
+                        "name one topic or login with letters, digits, dots, dashes and underscores, without wildcards"
+                                + (server.hasPatternGrants()
+                                        ? ". For many names, use a prefix, as in Grant.readPrefix(\"orders.\")"
+                                        : ""));
             }
         }
     }

@@ -90,7 +90,10 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
         return true;
     }
 
-    /** Returns the names that no login can have, because the system uses them. */
+    /** Returns whether the system has grants for prefixes, consumer groups and transactional IDs. */
+protected boolean hasPatternGrants() { return false; }
+
+/** Returns the names that no login can have, because the system uses them. */
     protected Set<String> reservedLogins() {
         return Collections.emptySet();
     }

@@ -51,7 +51,14 @@ error(OPEN.topic("orders", 0), "kafka-topic-illegal", "0 partitions"),
                         "kafka-grant-topic-unknown",
                         "\"shop.events\"?"),
                 error(secure.login("mailer", Grant.write("_statefulstack")), "kafka-topic-illegal", "reserved"),
-                error(OPEN.clientQuota("a b", "producer_byte_rate", "1"), "kafka-quota-illegal", "'a b'"),
+                error(secure.login("mailer", Grant.writePrefix("_")), "kafka-topic-illegal", "reserved"),
+error(secure.login("mailer", Grant.readPrefix("")), "login-illegal", "does not name"),
+error(secure.login("mailer", Grant.read("orders.*")), "login-illegal", "Grant.readPrefix"),
+error(secure.login("mailer", Grant.group("a b")), "login-illegal", "does not name"),
+warning(secure.login("mailer", Grant.readPrefix("ordres.")), "kafka-grant-topic-unknown", "covers no"),
+error(StatefulStack.etcd("db").namespace("shop").secure().login("a", Grant.writePrefix("b")), "login-illegal", "Grant.write(name)"),
+error(StatefulStack.rabbitmq("db").namespace("shop").secure().login("a", Grant.group("b")), "login-illegal", "only in Kafka"),
+error(OPEN.clientQuota("a b", "producer_byte_rate", "1"), "kafka-quota-illegal", "'a b'"),
                 error(OPEN.clientQuota("a", "produce", "1"), "kafka-quota-illegal", "producer_byte_rate"),
                 error(OPEN.clientQuota("a", "producer_byte_rate", "0"), "kafka-quota-illegal", "'0'"),
                 warning(
@@ -183,5 +190,17 @@ error(OPEN.topic("orders", 0), "kafka-topic-illegal", "0 partitions"),
  KafkaStack custom = ORDERS.jdkImage("registry.example.com/jdk:21");
  assertThat(custom.yaml()).contains("image: registry.example.com/jdk:21").doesNotContain(AdminProgram.JDK);
  assertThat(change(ORDERS, custom).has(List.of(Effect.ROLLS))).isFalse();
+}
+
+@Test void anApplicationKeepsItsGroup() {
+ assertThat(withMailer()).containsPattern("CONSUMER_GROUP_?ID\\s+value: mailer\n");
+ assertThat(withMailer(Grant.group("Legacy"))).containsPattern("CONSUMER_GROUP_?ID\\s+value: Legacy\n").contains("acl mailer LITERAL READ GROUP Legacy\n");
+ assertThat(withMailer(Grant.groupPrefix("legacy-"))).doesNotContainPattern("GROUP_?ID");
+ assertThat(withMailer(Grant.group("a"), Grant.group("b"))).doesNotContainPattern("GROUP_?ID");
+ assertThat(withMailer(Grant.read("orders"), Grant.readPrefix("orders"))).isEqualTo(withMailer(Grant.readPrefix("orders"), Grant.read("orders")));
+}
+
+private static String withMailer(Grant... grants) {
+ return Environment.only(ORDERS, StatefulStack.deployment("mailer").namespace("shop").image("example.com/mailer:1").springBoot().uses(ORDERS, grants)).secure().yaml();
 }
 }

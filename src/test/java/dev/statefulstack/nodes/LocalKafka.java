@@ -21,7 +21,8 @@ final class LocalKafka implements AutoCloseable {
 
     LocalKafka(Path folder) throws IOException, InterruptedException {
         this.folder = folder;
-        String config = Files.writeString(folder.resolve("server.properties"), """
+        String config = Files.writeString(
+                        folder.resolve("server.properties"), """
                 process.roles=broker,controller
                 node.id=0
                 listeners=PLAINTEXT://%s,SASL_PLAINTEXT://%s,CONTROLLER://%s
@@ -37,8 +38,19 @@ final class LocalKafka implements AutoCloseable {
                 offsets.topic.replication.factor=1
                 offsets.topic.num.partitions=1
                 broker.session.timeout.ms=120000
-                """.formatted(plaintext, scram, freeAddress(), folder)).toString();
-        assertThat(await(logged("format", java("kafka-4.4", "kafka.tools.StorageTool", "format", "-t", "5L6g3nShT-eMCtK--X86sw", "-c", config)))).isZero();
+                """.formatted(plaintext, scram, freeAddress(), folder))
+                .toString();
+        assertThat(await(logged(
+                        "format",
+                        java(
+                                "kafka-4.4",
+                                "kafka.tools.StorageTool",
+                                "format",
+                                "-t",
+                                "5L6g3nShT-eMCtK--X86sw",
+                                "-c",
+                                config))))
+                .isZero();
         logged("broker", java("kafka-4.4", "kafka.Kafka", config));
     }
 
@@ -52,14 +64,25 @@ final class LocalKafka implements AutoCloseable {
     Path module(String name) throws IOException, InterruptedException {
         Path built = Path.of("target/servers", name).toAbsolutePath();
         if (!Files.exists(built.resolve("lib"))) {
-            assertThat(await(logged("maven", new ProcessBuilder("mvn", "-q", "-f", "src/nodes/servers/pom.xml", "-pl", name, "process-classes")))).as(log("maven")).isZero();
+            assertThat(await(logged(
+                            "maven",
+                            new ProcessBuilder(
+                                    "mvn", "-q", "-f", "src/nodes/servers/pom.xml", "-pl", name, "process-classes"))))
+                    .as(log("maven"))
+                    .isZero();
         }
         return built;
     }
 
     private ProcessBuilder java(String module, String... arguments) throws IOException, InterruptedException {
         Path built = module(module);
-        ProcessBuilder java = new ProcessBuilder("java", "-Xmx768m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", built + "/classes:" + built + "/lib/*");
+        ProcessBuilder java = new ProcessBuilder(
+                "java",
+                "-Xmx768m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                built + "/classes:" + built + "/lib/*");
         java.command().addAll(List.of(arguments));
         return java;
     }
@@ -74,7 +97,9 @@ final class LocalKafka implements AutoCloseable {
 
     /** Starts a process that ends with the broker at the latest. */
     Process logged(String name, ProcessBuilder builder) throws IOException {
-        Process process = builder.redirectErrorStream(true).redirectOutput(folder.resolve(name + ".log").toFile()).start();
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(folder.resolve(name + ".log").toFile())
+                .start();
         processes.add(process);
         return process;
     }
@@ -84,7 +109,9 @@ final class LocalKafka implements AutoCloseable {
     }
 
     static int await(Process process) throws InterruptedException {
-        assertThat(process.waitFor(10, TimeUnit.MINUTES)).as("%s ends", process.info()).isTrue();
+        assertThat(process.waitFor(10, TimeUnit.MINUTES))
+                .as("%s ends", process.info())
+                .isTrue();
         return process.exitValue();
     }
 

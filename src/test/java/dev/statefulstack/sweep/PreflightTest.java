@@ -35,9 +35,11 @@ class PreflightTest {
             Procedure.apply("grow", DB.yaml(), DB.storage("8Gi").yaml());
     private static final Procedure REPLACE = Procedure.replace("replace", DB.yaml(), "db-2");
     private static final Procedure RESTART = Procedure.restart("restart", DB.yaml());
-    private static final KafkaStack KAFKA = StatefulStack.kafka("kafka").namespace("shop").topic("orders", 1);
-private static final Procedure NEW_JDK = Procedure.apply("JDK", KAFKA.yaml(), KAFKA.jdkImage("registry.example.com/jdk:21").yaml());
-private static final Map<String, SimulatedCluster> STARTS = new ConcurrentHashMap<>();
+    private static final KafkaStack KAFKA =
+            StatefulStack.kafka("kafka").namespace("shop").topic("orders", 1);
+    private static final Procedure NEW_JDK = Procedure.apply(
+            "JDK", KAFKA.yaml(), KAFKA.jdkImage("registry.example.com/jdk:21").yaml());
+    private static final Map<String, SimulatedCluster> STARTS = new ConcurrentHashMap<>();
 
     private static final Consumer<SimulatedCluster> LOCAL_DISKS = cluster ->
             cluster.store.objects.get("storageclass/standard").put("provisioner", "kubernetes.io/no-provisioner");
@@ -89,7 +91,7 @@ private static final Map<String, SimulatedCluster> STARTS = new ConcurrentHashMa
                 row(GROW, quota("requests.storage", "15Gi", "20Gi"), "need 24Gi of requests.storage"),
                 row(MOVE, quota("fast.storageclass.storage.k8s.io/requests.storage", "0", "10Gi"), "need 15Gi"),
                 row(NEW_JDK, cluster -> cluster.admission.missingImages = ".*jdk:21", "jdk:21 cannot be pulled"),
-row(REPLACE, LOCAL_DISKS, "the new data-db-2 would stay Pending"),
+                row(REPLACE, LOCAL_DISKS, "the new data-db-2 would stay Pending"),
                 row(
                         Procedure.apply(
                                 "registry",
@@ -124,7 +126,7 @@ row(REPLACE, LOCAL_DISKS, "the new data-db-2 would stay Pending"),
         return Stream.of(
                 row(UPGRADE, quota("pods", "3", "4"), "probing timescale/timescaledb-ha:pg18"),
                 row(NEW_JDK, cluster -> {}, "probing registry.example.com/jdk:21"),
-row(MOVE, quota("requests.storage", "15Gi", "15Gi"), "the class fast"),
+                row(MOVE, quota("requests.storage", "15Gi", "15Gi"), "the class fast"),
                 row(
                         RESTART,
                         quota("limits.cpu", "0", "8")

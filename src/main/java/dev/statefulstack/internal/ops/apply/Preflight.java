@@ -60,11 +60,11 @@ final class Preflight {
     static void check(Session session, List<Action> actions, List<Document> before, List<Document> after) {
         Preflight preflight = new Preflight(session, actions, before, after);
         String failed = "the preflight check has failed, so no step was run: ";
-if (preflight.actions.stream().anyMatch(Preflight::marksProcedure)) {
- StoppedException.within(failed, "", preflight::run);
-} else {
- StoppedException.within(failed, "", () -> preflight.probe(List.of()));
-}
+        if (preflight.actions.stream().anyMatch(Preflight::marksProcedure)) {
+            StoppedException.within(failed, "", preflight::run);
+        } else {
+            StoppedException.within(failed, "", () -> preflight.probe(List.of()));
+        }
     }
 
     /** The same for a command that changes no manifest. */
@@ -93,10 +93,10 @@ if (preflight.actions.stream().anyMatch(Preflight::marksProcedure)) {
         namespaces().forEach(namespace -> new QuotaCheck(this, namespace).run(volumes));
         stopAtObstacles();
         probe(volumes);
-}
+    }
 
-private void probe(List<NewVolume> volumes) {
-ProbeJob.of(this, volumes).forEach(probe -> new ProbeRun(this, probe).run());
+    private void probe(List<NewVolume> volumes) {
+        ProbeJob.of(this, volumes).forEach(probe -> new ProbeRun(this, probe).run());
         stopAtObstacles();
     }
 
@@ -120,18 +120,24 @@ ProbeJob.of(this, volumes).forEach(probe -> new ProbeRun(this, probe).run());
     }
 
     /**
- * Whether this replaces a stack's resync CronJob, and runs in an image that no server has. No rollout would show that the image is
- * missing before the former program is gone.
- */
-boolean replacesReconciler(Workload workload) {
- if (!workload.document().kind().equals("CronJob") || !ReconcileRun.reconciles(workload.document()) || former(workload.document()).isEmpty()) { return false; }
- String image = Nodes.text(workload.containers().get(0), "image");
- return Stream.concat(Workload.in(before).stream(), Workload.in(after).stream().filter(Workload::isStatefulSet))
-   .flatMap(each -> each.allContainers().stream())
-   .noneMatch(container -> Nodes.text(container, "image").equals(image));
-}
+     * Whether this replaces a stack's resync CronJob, and runs in an image that no server has. No rollout would show that the image is
+     * missing before the former program is gone.
+     */
+    boolean replacesReconciler(Workload workload) {
+        if (!workload.document().kind().equals("CronJob")
+                || !ReconcileRun.reconciles(workload.document())
+                || former(workload.document()).isEmpty()) {
+            return false;
+        }
+        String image = Nodes.text(workload.containers().get(0), "image");
+        return Stream.concat(
+                        Workload.in(before).stream(),
+                        Workload.in(after).stream().filter(Workload::isStatefulSet))
+                .flatMap(each -> each.allContainers().stream())
+                .noneMatch(container -> Nodes.text(container, "image").equals(image));
+    }
 
-Optional<Document> former(Document manifest) {
+    Optional<Document> former(Document manifest) {
         return before.stream()
                 .filter(each -> AppliedManifest.isSame(each, manifest))
                 .findFirst();
