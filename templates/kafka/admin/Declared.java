@@ -55,6 +55,7 @@ final class Declared {
         switch (words[0]) {
             case "default-factor" -> defaultFactor = Integer.parseInt(words[1]);
             case "authorizer" -> hasAuthorizer = true;
+            case "certificate" -> users.put(words[1], List.of(words[2]));
             case "topic" -> topics.add(new Topic(
                     words[1], Integer.parseInt(words[2]), words.length > 3 ? Optional.of(Short.valueOf(words[3])) : Optional.empty()));
             case "config" -> items.put(Ledger.item("config", words[1], words[2]), words[3]);

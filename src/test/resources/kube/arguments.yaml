@@ -65,6 +65,8 @@ users: [alice, bob, Carol_1, "true", "1e3"]
 # users, topics and schedules
 adminPassword.key: [password, .x]
 login.name: [orders, a, "no", a-login-with-48-characters-which-is-the-most-123]
+certificateLogin.name: [orders, a-login-with-48-characters-which-is-the-most-123]
+generation: [1, 2]
 read.name: [orders, events]
 write.name: [orders, audit]
 prefix: [orders., a]

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * <pre>
  * default-factor 3
  * authorizer
+ * certificate billing _certificate.billing.1
  * topic orders 12 3
  * config orders retention.ms 86400000
  * quota users mailer consumer_byte_rate 1048576
@@ -31,7 +32,8 @@ final class Declarations {
     private final Map<String, KafkaOptions.Topic> topics = new TreeMap<>();
     private final Map<String, Map<String, String>> configs = new TreeMap<>();
     private final Map<String, KafkaOptions.Quota> quotas = new TreeMap<>();
-    private final List<String> grants = new ArrayList<>();
+    private final Map<String, String> certificates = new TreeMap<>();
+private final List<String> grants = new ArrayList<>();
 
     /** The lines about the whole Kafka cluster. */
 private String header = "";
@@ -56,7 +58,8 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
             String value = String.valueOf(Quantities.parseBytes(quota.value()));
             all.addQuota(new KafkaOptions.Quota(quota.type(), quota.name(), quota.key(), value));
         }
-        if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
+        for (Login login : CertificateLogins.of(settings)) { all.certificates.put(login.name(), CertificateLogins.principal(login)); }
+if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
             for (Login login : settings.security().logins()) {
                 for (Grant grant : login.grants()) {
                     all.grants.add(line(login, grant));
@@ -74,7 +77,7 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
    : String.join(" ", "acl", login.name(), grant.isPrefix() ? "PREFIXED" : "LITERAL", operation, type, grant.name());
 }
 
-/** Reads topics, their settings and quotas, and skips lines that it does not understand. */
+/** Reads all but the grants, and skips lines that it does not understand. */
     static Declarations parse(String text) {
         Declarations all = new Declarations();
         for (String line : text.lines().map(String::strip).toList()) {
@@ -82,7 +85,8 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
             if (line.matches("topic\\s+\\S+(\\s+\\d{1,9}){1,2}")) {
                 Integer factor = words.length > 3 ? Integer.valueOf(words[3]) : null;
                 all.topics.put(words[1], new KafkaOptions.Topic(words[1], Integer.parseInt(words[2]), factor));
-            } else if (words[0].equals("config") && words.length == 4) {
+            } else if (words[0].equals("certificate") && words.length == 3) { all.certificates.put(words[1], words[2]);
+} else if (words[0].equals("config") && words.length == 4) {
                 all.addConfig(words[1], words[2], words[3]);
             } else if (words[0].equals("quota") && words.length == 5) {
                 all.addQuota(new KafkaOptions.Quota(words[1], words[2], words[3], words[4]));
@@ -112,8 +116,11 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
         return quotas.values();
     }
 
-    String text() {
-        StringBuilder text = new StringBuilder(header);
+    /** Returns the principal of each login that has a certificate. */
+Map<String, String> certificates() { return certificates; }
+
+String text() {
+        StringBuilder text = new StringBuilder(header); certificates.forEach((login, principal) -> text.append("certificate " + login + " " + principal + "\n"));
         topics.forEach((name, topic) -> {
             text.append("topic " + name + " " + topic.partitions())
                     .append(topic.factor() == null ? "\n" : " " + topic.factor() + "\n");

@@ -3,10 +3,10 @@ package dev.statefulstack.kafka;
 import static dev.statefulstack.plan.Framework.QUARKUS;
 import static dev.statefulstack.plan.Framework.SPRING_BOOT;
 
-import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
+import dev.statefulstack.plan.Connection;
+import dev.statefulstack.stack.Settings;
 
 /**
  * What an application gets from Kafka. Sources: Spring Boot 4.2.1 KafkaProperties; Quarkus 3.33.2 KafkaRuntimeConfigProducer. Quarkus
@@ -16,14 +16,23 @@ final class KafkaConnection {
     private static final String MECHANISM = "SASL_MECHANISM";
     private static final String JAAS = "SASL_JAAS_CONFIG";
 
-    
     private static final String GROUP = "GROUP_ID";
+
+    /** Without it, a listener that starts before its user or ACLs exist stops for good, while its pod keeps running. */
+    private static final String RETRY = "spring.kafka.listener.auth-exception-retry-interval";
 
     private KafkaConnection() {}
 
     static Connection of(Settings settings, Connection common) {
-        Connection plain = withSasl(withGroup(common));
-        if (settings.options().find(KafkaOptions.CLIENT_CERTIFICATES) != null) {
+        boolean hasCertificate =
+                CertificateLogins.users(settings).containsKey(common.login().name());
+        Connection plain = withGroup(
+                hasCertificate
+                        ? Connection.of(
+                                common.server(), common.login(), common.view().at(CertificateLogins.PORT.name()))
+                        : common);
+        plain = hasCertificate ? withKeystore(plain) : withSasl(plain);
+        if (!hasCertificate && settings.options().find(KafkaOptions.CLIENT_CERTIFICATES) != null) {
             plain = plain.with(new Connection.Gap(
                     null,
                     "",
@@ -51,22 +60,37 @@ final class KafkaConnection {
     }
 
     /** Adds the login's own group, or else the one that the application is granted. Among several, the application chooses. */
-private static Connection withGroup(Connection connection) {
- List<Grant> groups = connection.login().grants().stream().filter(Grant::isOfGroup).toList();
- if (groups.isEmpty()) { return connection.with(GROUP, connection.login().name()); }
- return groups.size() == 1 && !groups.get(0).isPrefix() ? connection.with(GROUP, groups.get(0).name()) : connection;
-}
+    private static Connection withGroup(Connection connection) {
+        List<Grant> groups =
+                connection.login().grants().stream().filter(Grant::isOfGroup).toList();
+        if (groups.isEmpty()) {
+            return connection.with(GROUP, connection.login().name());
+        }
+        return groups.size() == 1 && !groups.get(0).isPrefix()
+                ? connection.with(GROUP, groups.get(0).name())
+                : connection;
+    }
 
-private static Connection withSasl(Connection connection) {
+    private static Connection withKeystore(Connection connection) {
+        return connection
+                .with(SPRING_BOOT, RETRY, "10s")
+                .with(SPRING_BOOT, "spring.kafka.ssl.key-store-type", "PEM")
+                .with(
+                        SPRING_BOOT,
+                        "spring.kafka.ssl.key-store-location",
+                        "file:" + connection.reference(Connection.CERTIFICATE_FILE))
+                .with(QUARKUS, "kafka.ssl.keystore.type", "PEM")
+                .pass(QUARKUS, "kafka.ssl.keystore.location", Connection.CERTIFICATE_FILE);
+    }
+
+    private static Connection withSasl(Connection connection) {
         if (!connection.has(Connection.PASSWORD)) {
             return connection;
         }
         String mechanism = connection.view().mechanism(connection.login().name());
         String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         return connection
-                // Otherwise a listener that starts before its user or ACLs exist stops for good, while its pod keeps
-                // running.
-                .with(SPRING_BOOT, "spring.kafka.listener.auth-exception-retry-interval", "10s")
+                .with(SPRING_BOOT, RETRY, "10s")
                 .with(MECHANISM, mechanism)
                 .with(
                         JAAS,

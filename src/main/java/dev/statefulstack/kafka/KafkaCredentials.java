@@ -150,7 +150,7 @@ final class KafkaCredentials {
     }
 
     private void tls(String listener, String setting, String value) {
-        if (value.contains(SecurePaths.MEMBERS + ":")) {
+        if (value.contains(SecurePaths.MEMBERS + ":") || value.startsWith(SecurePaths.LOGINS_TRUST + "/")) {
             // It is declared for all systems, by its path.
             return;
         }

@@ -35,7 +35,8 @@ final class KafkaOptions {
     static final Option<ExternalAccess> EXTERNAL = Option.holding(
             "external", "annotations", access -> access.annotations().keySet());
     static final Option<Integer> EXTERNAL_PORT = Option.of("externalPort");
-    static final Option<Boolean> RACKS = Option.of("racksFromZones");
+    static final Option<Boolean> EXTERNAL_CERTIFICATES = Option.of("externalCertificateLogins");
+static final Option<Boolean> RACKS = Option.of("racksFromZones");
     // A class, because linking a lambda would load KafkaMetrics for stacks that have no metrics.
     static final Option<KafkaMetrics> METRICS = Option.holding("metrics", "settings", new Function<>() {
         @Override

@@ -224,7 +224,8 @@ final class KafkaPlanner {
                             ? new Certificate(secret, certificateNames(listener), all, null)
                             : settings.certificate(secret, certificateNames(listener), all));
         });
-        return certificates;
+        certificates.addAll(CertificateLogins.certificates(settings));
+return certificates;
     }
 
     private List<ConfigData> configs(NodeGroup serving) {

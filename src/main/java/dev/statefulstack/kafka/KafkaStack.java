@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code CLIENT}, for clients in the Kubernetes cluster. Secure it with {@link #clientTls},
  *       {@link #clientCertificates}, {@link #scram} or {@link #plain}.
- *   <li>{@code EXTERNAL}, if you call {@link #external}. It always has the same TLS and authentication as {@code CLIENT}.
+ *   <li>{@code EXTERNAL}, if you call {@link #external}. By default, it has the same TLS and authentication as {@code CLIENT}.
  *   <li>{@code INTERNAL}, for inter-broker traffic. Secure it with {@link #internalTls} or {@link #memberPasswords}.
  *   <li>{@code CONTROLLER}, for traffic between controllers and from brokers to controllers. It is never encrypted;
  *       {@link #memberPasswords} adds authentication.
@@ -481,6 +481,28 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     /**
+     * Declares a login of a secure stack that authenticates with a client certificate instead of SCRAM. {@link #login} and {@code uses}
+     * add its grants. The first one opens the listener {@code MTLS}, which restarts the brokers.
+     */
+public KafkaStack certificateLogin(String name) { return addCertificateLogin(name, 1, name); }
+
+/**
+     * Gives the login a new key and certificate, and revokes those of all other generations. The first generation is 1.
+     *
+     * @param generation only ever raise it; of several calls, the highest counts
+     */
+public KafkaStack certificateLogin(String name, int generation) { return addCertificateLogin(name, generation, name, generation); }
+
+/** Undoes {@link #certificateLogin}. If another call declares the login, it gets a password. */
+public KafkaStack withoutCertificateLogin(String name) { return removeCertificateLogin(name); }
+
+/** Makes the listener {@code EXTERNAL} accept the logins of {@link #certificateLogin}, instead of those with a password. */
+public KafkaStack externalCertificateLogins() { return record(KafkaOptions.EXTERNAL_CERTIFICATES, true); }
+
+/** Undoes {@link #externalCertificateLogins}. */
+public KafkaStack withoutExternalCertificateLogins() { return unset(KafkaOptions.EXTERNAL_CERTIFICATES); }
+
+/**
      * Declares a topic with the cluster's default replication factor, or replaces an earlier declaration. A Job creates it, and adds
      * partitions when their number grows. It never deletes a topic.
      */
@@ -754,7 +776,7 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
                 KafkaValidator.class,
                 ConfigValidator.class,
                 SecurityValidator.class,
-                TopicValidator.class,
+                TopicValidator.class, CertificateLoginValidator.class,
                 QuotaValidator.class,
                 ExternalValidator.class,
                 MetricsValidator.class,

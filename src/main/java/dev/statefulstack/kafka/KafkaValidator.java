@@ -11,6 +11,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.ChecksBase;
@@ -146,7 +147,8 @@ final class KafkaValidator extends ChecksBase {
             new TopicValidator(settings, report, image).run();
             new QuotaValidator(settings, report).run();
         }
-        if (hasSecurityOptions(options)) {
+        if (!settings.loginSettings().isEmpty() || options.setting(KafkaOptions.EXTERNAL_CERTIFICATES) != null) { new CertificateLoginValidator(settings, report).run(); }
+if (hasSecurityOptions(options)) {
             new SecurityValidator(settings, report).run();
         }
         if (options.setting(KafkaOptions.CONFIG) != null
@@ -436,7 +438,8 @@ final class KafkaValidator extends ChecksBase {
         for (Setting<KafkaOptions.ExtraListener> setting : settings.options().given(KafkaOptions.LISTENER)) {
             port(setting, setting.get().port(), seen);
         }
-        Setting<KafkaMetrics> metrics = settings.options().setting(KafkaOptions.METRICS);
+        for (Setting<Login> login : settings.loginSettings()) { if (login.get().hasCertificate()) { port(login, CertificateLogins.PORT.number(), seen); break; } }
+Setting<KafkaMetrics> metrics = settings.options().setting(KafkaOptions.METRICS);
         if (metrics != null && metrics.value() != null) {
             port(metrics, metrics.value().port().number(), seen);
         } else if (settings.monitoring() != null) {

@@ -58,14 +58,16 @@ record Listener(String name, Port port, Security security) {
      * @param mutual whether clients must present a certificate
      * @param sasl the SASL settings, or null without SASL
      * @param isOfMembers whether the Secret is the members' certificate of a secure stack
+     * @param loginsTrust the Secret with the CA of the {@link CertificateLogins}; null if the listener is not for them
      */
     record Security(
             @Nullable String secret,
             boolean mutual,
             @Nullable Sasl sasl,
-            boolean isOfMembers) {
+            boolean isOfMembers,
+            @Nullable String loginsTrust) {
         Security(@Nullable String secret, boolean mutual, @Nullable Sasl sasl) {
-            this(secret, mutual, sasl, false);
+            this(secret, mutual, sasl, false, null);
         }
     }
 
@@ -110,7 +112,7 @@ record Listener(String name, Port port, Security security) {
         Options options = settings.options();
         List<Listener> all = new ArrayList<>();
         boolean isSecure = KafkaSecurityMode.of(settings).hasSecureListeners();
-        Security ofMembers = new Security(settings.security().membersSecret(), true, null, true);
+        Security ofMembers = new Security(settings.security().membersSecret(), true, null, true, null);
         Security ofClients = new Security(
                 settings.security().tlsSecret(),
                 options.find(KafkaOptions.CLIENT_CERTIFICATES) != null,
@@ -119,6 +121,10 @@ record Listener(String name, Port port, Security security) {
                 isSecure ? SECURE : CLIENT,
                 port(KafkaPlanner.CLIENT, options.get(KafkaOptions.CLIENT_PORT), Port.Role.CLIENT),
                 ofClients));
+        if (isSecure && !CertificateLogins.of(settings).isEmpty()) {
+            all.add(new Listener(
+                    CertificateLogins.LISTENER, CertificateLogins.PORT, CertificateLogins.security(settings)));
+        }
         // Sorted by name, so that reordering calls does not restart the pods.
         Map<String, KafkaOptions.ExtraListener> extras = new TreeMap<>();
         for (KafkaOptions.ExtraListener extra : options.values(KafkaOptions.LISTENER)) {
@@ -142,7 +148,7 @@ record Listener(String name, Port port, Security security) {
             all.add(new Listener(
                     ExternalAddresses.LISTENER,
                     ExternalAddresses.port(options.get(KafkaOptions.EXTERNAL_PORT)),
-                    ofClients));
+                    CertificateLogins.areExternal(settings) ? CertificateLogins.security(settings) : ofClients));
         }
         all.add(new Listener(
                 isSecure ? QUORUM : CONTROLLER,
@@ -201,6 +207,9 @@ record Listener(String name, Port port, Security security) {
         if (security.isOfMembers()) {
             return "remove it: the members of a secure stack authenticate with their certificate";
         }
+        if (security.loginsTrust() != null) {
+            return "remove it: .certificateLogin(name) configures this listener";
+        }
         return switch (name) {
             case CLIENT, ExternalAddresses.LISTENER ->
                 "call .clientTls(secret) for TLS, or .scram(secret, users...) for SASL authentication";
@@ -216,7 +225,9 @@ record Listener(String name, Port port, Security security) {
         return ClientNeeds.of(
                 protocol(),
                 security.secret(),
-                usesSasl() ? Passwords.users(settings) : null,
+                usesSasl()
+                        ? Passwords.users(settings)
+                        : security.loginsTrust() == null ? null : CertificateLogins.users(settings),
                 KafkaSecurityMode.of(settings).hasSecureListeners()
                         ? "call .login(name)"
                         : securityFix() + (isStandard() ? "" : "; only the port 'kafka' supports SASL authentication"));
@@ -267,6 +278,9 @@ record Listener(String name, Port port, Security security) {
         config.put(ssl + "keystore.type", "PEM");
         config.put(ssl + "keystore.key", file("tls.key"));
         config.put(ssl + "keystore.certificate.chain", file("tls.crt"));
+        if (security.loginsTrust() != null) {
+            CertificateLogins.configure(config, ssl);
+        }
         if (security.mutual()) {
             // Only mTLS needs a truststore, and public issuers omit ca.crt from the Secret.
             config.put(ssl + "truststore.type", "PEM");
@@ -291,6 +305,10 @@ record Listener(String name, Port port, Security security) {
                     directory(),
                     Storage.Files.Source.SECRET,
                     security.secret()));
+        }
+        if (security.loginsTrust() != null) {
+            files.add(new Storage.Files(
+                    "logins-trust", SecurePaths.LOGINS_TRUST, Storage.Files.Source.SECRET, security.loginsTrust()));
         }
         if (security.sasl() != null) {
             files.addAll(security.sasl().files());

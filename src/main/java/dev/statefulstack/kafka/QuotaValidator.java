@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import java.util.TreeSet;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -32,7 +33,8 @@ final class QuotaValidator extends ChecksBase {
     }
 
     void run() {
-        Set<String> users = Passwords.users(settings).keySet();
+        Set<String> users = new TreeSet<>(Passwords.users(settings).keySet());
+        users.addAll(CertificateLogins.users(settings).keySet());
         for (Setting<KafkaOptions.Quota> setting : settings.options().given(KafkaOptions.QUOTA)) {
             KafkaOptions.Quota quota = setting.get();
             if (!NAME.matcher(quota.name()).matches()) {

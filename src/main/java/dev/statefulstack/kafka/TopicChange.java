@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Plans a change of the declared topics and quotas, which it reads from the ConfigMap of {@link KafkaState}. */
@@ -32,7 +33,8 @@ final class TopicChange {
             "kafka-topic-collides",
             "the removed topic stays, and Kafka refuses a name that differs from it only in dots and underscores",
             "statefulstack");
-    private static final Rule MORE = Rule.info(
+    private static final Rule REVOKED = Rule.info("kafka-certificate-revoked", "the Job removes the certificate's ACLs, so its clients are denied at once, also on open connections", "statefulstack");
+private static final Rule MORE = Rule.info(
             "kafka-partitions-added",
             "existing records stay where they are, so new records of a key can go to another partition and be read out of order",
             "Apache Kafka documentation: modifying topics");
@@ -87,7 +89,7 @@ final class TopicChange {
                     : null;
             if (config != null && was != null && broker != null) {
                 TopicChange change = new TopicChange(config, was, broker, versions, verdicts);
-                change.topics();
+                change.topics(); change.certificates();
                 if (config.after() == null) {
                     change.withoutJob(
                             text(config.before(), DesiredState.LOGINS).lines().toList());
@@ -96,7 +98,13 @@ final class TopicChange {
         }
     }
 
-    private void topics() {
+    private void certificates() {
+ Map<String, String> revoked = new TreeMap<>(before.certificates());
+ revoked.values().removeAll(after.certificates().values());
+ report(Effect.IN_PLACE, REVOKED, "the former certificate is revoked: ", List.copyOf(revoked.keySet()), "");
+}
+
+private void topics() {
         List<String> removed = new ArrayList<>();
         List<String> fewer = new ArrayList<>();
         List<String> more = new ArrayList<>();

@@ -233,7 +233,7 @@ public final class ClientView implements Env.Source {
     }
 
     /**
-     * Returns a reference to the Secret key with a ZooKeeper user's private key and certificate in PEM, for {@code secretFile}.
+     * Returns a reference to the Secret key with a ZooKeeper or Kafka user's private key and certificate in PEM, for {@code secretFile}.
      *
      * @throws IllegalArgumentException if the stack has no such user, or its users have passwords
      */

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import org.jspecify.annotations.Nullable;
 import dev.statefulstack.annotation.Internal;
 import java.util.Comparator;
 import java.util.List;
@@ -8,16 +9,33 @@ import java.util.List;
  * A declared user. It owns the data that bears its name.
  *
  * @param grants sorted and distinct, so that the order of calls does not change the manifests
+ * @param generation that of its client certificate; null if it has the system's usual credentials
  */
 @Internal
-public record Login(String name, List<Grant> grants) {
+public record Login(
+        String name, List<Grant> grants, @Nullable Integer generation) {
     /** The longest name that every system accepts: that of a Cassandra keyspace. */
     public static final int LONGEST_NAME = 48;
 
     public Login {
         grants = grants.stream()
                 .distinct()
-                .sorted(Comparator.comparing(Grant::name).thenComparing(Grant::writes).thenComparing(Grant::toString))
+                .sorted(Comparator.comparing(Grant::name)
+                        .thenComparing(Grant::writes)
+                        .thenComparing(Grant::toString))
                 .toList();
+    }
+
+    public Login(String name, List<Grant> grants) {
+        this(name, grants, null);
+    }
+
+    public boolean hasCertificate() {
+        return generation != null;
+    }
+
+    /** Returns the common name of its certificate, such as {@code orders.1}. */
+    public String commonName() {
+        return name + "." + generation;
     }
 }

@@ -28,6 +28,15 @@ public final class SecurePaths {
     /** Has a directory for each login, with the files {@link #USERNAME} and {@link #PASSWORD}. */
     public static final String LOGINS = ROOT + "logins";
 
+    /** In a system that also has passwords: a directory for each login's certificate, named after its common name. */
+    public static final String LOGIN_CERTIFICATES = ROOT + "login-certificates";
+
+    /** A certificate that belongs to no login. Servers need only its {@code ca.crt}, and no pod may mount the CA's own Secret. */
+    public static final String LOGINS_TRUST = ROOT + "logins-trust";
+
+    /** The common name of that certificate. */
+    public static final String NOBODY = "nobody";
+
     /** The files of a {@link DesiredState}. */
     public static final String DESIRED_STATE = ROOT + "desired-state";
 

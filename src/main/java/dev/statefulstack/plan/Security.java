@@ -70,6 +70,22 @@ public record Security(
         return stack + "-login-" + login;
     }
 
+    /** Returns the Secret of a login that {@linkplain Login#hasCertificate has a certificate}. Each generation has its own key. */
+    public String certificateSecret(Login login) {
+        return stack + "-certificate-" + login.commonName();
+    }
+
+    /** Returns the logins whose credentials are in their {@link #loginSecret}. */
+    public List<Login> ordinaryLogins() {
+        List<Login> ordinary = new ArrayList<>();
+        for (Login login : logins) {
+            if (!login.hasCertificate()) {
+                ordinary.add(login);
+            }
+        }
+        return ordinary;
+    }
+
     /** The server's user name is in the Secret, so that a rotation can replace the user while the old one still works. */
     public Env.SecretKey username(String login) {
         return new Env.SecretKey(
@@ -89,7 +105,7 @@ public record Security(
      */
     public Map<String, ClientNeeds.User> users(@Nullable String mechanism) {
         Map<String, ClientNeeds.User> users = new TreeMap<>();
-        for (Login login : logins) {
+        for (Login login : ordinaryLogins()) {
             users.put(login.name(), new ClientNeeds.User(mechanism, password(login.name()), username(login.name())));
         }
         return users;
@@ -101,7 +117,7 @@ public record Security(
         if (hasSecureCredentials) {
             keys.addAll(List.of(adminPassword(), monitoringPassword()));
         }
-        for (Login login : logins) {
+        for (Login login : ordinaryLogins()) {
             keys.addAll(List.of(username(login.name()), password(login.name())));
         }
         return keys;
@@ -137,13 +153,23 @@ public record Security(
                 monitoringPassword().secret());
     }
 
-    /** The Secret of each login, below {@link SecurePaths#LOGINS}. */
+    /** The Secret of each login, below {@link SecurePaths#LOGINS} or {@link SecurePaths#LOGIN_CERTIFICATES}. */
     public List<Files> loginFiles() {
         List<Files> files = new ArrayList<>();
         for (Login login : logins) {
             String name = login.name();
-            files.add(new Files(
-                    "login-" + name, SecurePaths.LOGINS + "/" + name, Files.Source.SECRET, loginSecret(name)));
+            files.add(
+                    login.hasCertificate()
+                            ? new Files(
+                                    "login-" + name,
+                                    SecurePaths.LOGIN_CERTIFICATES + "/" + login.commonName(),
+                                    Files.Source.SECRET,
+                                    certificateSecret(login))
+                            : new Files(
+                                    "login-" + name,
+                                    SecurePaths.LOGINS + "/" + name,
+                                    Files.Source.SECRET,
+                                    loginSecret(name)));
         }
         return files;
     }

@@ -91,9 +91,11 @@ public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
     }
 
     /** Returns whether the system has grants for prefixes, consumer groups and transactional IDs. */
-protected boolean hasPatternGrants() { return false; }
+    protected boolean hasPatternGrants() {
+        return false;
+    }
 
-/** Returns the names that no login can have, because the system uses them. */
+    /** Returns the names that no login can have, because the system uses them. */
     protected Set<String> reservedLogins() {
         return Collections.emptySet();
     }
@@ -252,6 +254,23 @@ protected boolean hasPatternGrants() { return false; }
         arguments.addAll(grants == null ? Collections.singletonList(null) : Arrays.asList(grants));
         Login login = arguments.contains(null) ? null : new Login(name, Arrays.asList(grants));
         return add(CommonOptions.LOGIN, login, arguments.toArray());
+    }
+
+    /** Records {@code certificateLogin} for a system whose logins have passwords by default. */
+    protected final S addCertificateLogin(@Nullable String name, int generation, @Nullable Object... arguments) {
+        return add(
+                CommonOptions.LOGIN.called("certificateLogin"),
+                name == null ? null : new Login(name, List.of(), generation),
+                arguments);
+    }
+
+    /** Undoes {@link #addCertificateLogin}. */
+    protected final S removeCertificateLogin(@Nullable String name) {
+        return unsetMatching(
+                CommonOptions.LOGIN,
+                login -> login.hasCertificate() && login.name().equals(name),
+                "withoutCertificateLogin",
+                name);
     }
 
     /** Removes a login and the grants that {@link #login} added. */

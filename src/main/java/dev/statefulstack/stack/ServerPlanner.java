@@ -65,7 +65,7 @@ final class ServerPlanner {
         Security security = settings.security();
         boolean hasLogins = stack.authenticates(settings);
         StringBuilder logins = new StringBuilder();
-        for (Login login : hasLogins ? security.logins() : List.<Login>of()) {
+        for (Login login : hasLogins ? security.ordinaryLogins() : List.<Login>of()) {
             logins.append(login.name()).append('\n');
         }
         Map<String, String> data = new TreeMap<>(state.files());

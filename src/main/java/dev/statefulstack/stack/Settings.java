@@ -139,12 +139,18 @@ public final class Settings {
     public Security security() {
         if (security == null) {
             Map<String, List<Grant>> grants = new TreeMap<>();
+            Map<String, Integer> generations = new TreeMap<>();
             for (Login login : options.values(CommonOptions.LOGIN)) {
                 grants.computeIfAbsent(login.name(), name -> new ArrayList<>()).addAll(login.grants());
+                Integer generation = login.generation();
+                if (generation != null) {
+                    // The order of calls must not restore a revoked certificate.
+                    generations.merge(login.name(), generation, Math::max);
+                }
             }
             List<Login> logins = new ArrayList<>();
             for (Map.Entry<String, List<Grant>> login : grants.entrySet()) {
-                logins.add(new Login(login.getKey(), login.getValue()));
+                logins.add(new Login(login.getKey(), login.getValue(), generations.get(login.getKey())));
             }
             Env.SecretKey tls = options.find(CommonOptions.TLS);
             SecureState state = ServerBase.secureState(options);

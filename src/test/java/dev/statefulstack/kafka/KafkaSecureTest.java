@@ -4,6 +4,13 @@ import static dev.statefulstack.BadInput.error;
 import static dev.statefulstack.BadInput.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.plan.Phase;
+import dev.statefulstack.stack.Environment;
+import java.util.List;
+import dev.statefulstack.change.Change;
+import dev.statefulstack.Changes;
 import dev.statefulstack.BadInput;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Severity;
@@ -29,6 +36,14 @@ class KafkaSecureTest {
                 error(SECURE.env("KAFKA_SUPER_USERS", "User:ops"), "kafka-config-computed", ".config(\"super.users\""),
                 error(SECURE.scram("users", "admin"), "kafka-user-declared-twice", "the administrator"),
                 error(SECURE.login("orders").plain("users", "orders"), "kafka-user-declared-twice", "a login"),
+                error(SECURE.certificateLogin("a", 0), "kafka-certificate-login-illegal", "count from 1"),
+                error(SECURE.certificateLogin("admin"), "login-illegal", "reserved"),
+                error(
+                        OPEN.secure(Phase.PREPARE).certificateLogin("a"),
+                        "kafka-certificate-login-illegal",
+                        "last phase"),
+                error(SECURE.certificateLogin("a").clientPort(9099), "port-duplicate", "9099"),
+                warning(SECURE.externalCertificateLogins(), "option-without-effect", ".external"),
                 error(SECURE.clientPort(9097), "port-duplicate", "9097"),
                 error(OPEN.tls("t").plain("users", "a").login("orders"), "kafka-login-without-scram", ".secure()"),
                 warning(OPEN.tls("t").scram("users", "a").login("orders"), "kafka-login-without-acls", ".secure()"),
@@ -50,6 +65,10 @@ class KafkaSecureTest {
     static Stream<KafkaStack> shapes() {
         return Stream.of(
                 SECURE,
+                SECURE.certificateLogin("a")
+                        .userQuota("a", "request_percentage", "50")
+                        .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+                        .externalCertificateLogins(),
                 SECURE.tls("company-tls").adminPassword("ops", "kafka"),
                 SECURE.dedicatedControllers(3).kubernetesVersion("1.35").racksFromZones(),
                 SECURE.moreBrokers(2).external(ExternalAccess.loadBalancers("kafka-{id}.example.com")),
@@ -80,5 +99,54 @@ class KafkaSecureTest {
     @Test
     void moreSuperUsersJoinTheMembersAndTheAdministrator() {
         assertThat(SECURE.config("super.users", "User:ops").yaml()).contains("User:CN=kafka;User:admin;User:ops");
+    }
+
+    @Test
+    void anApplicationGetsItsCertificateAndNoPassword() {
+        KafkaStack kafka = SECURE.certificateLogin("orders", 2).certificateLogin("orders");
+        var orders = StatefulStack.deployment("orders")
+                .namespace("shop")
+                .image("example.com/orders:1")
+                .uses(kafka);
+        String file = "/etc/statefulstack/servers/kafka/certificate/tls-combined.pem";
+
+        assertThat(Environment.only(kafka, orders.springBoot()).yaml())
+                .containsPattern("SPRING_KAFKA_SSL_KEY_?STORE_?LOCATION\\s+value: file:" + file)
+                .contains("value: kafka.shop.svc.cluster.local:9099", "secretName: kafka-certificate-orders.2")
+                .doesNotContain("kafka-login-orders", "orders.1");
+        assertThat(Environment.only(kafka, orders.quarkus()).yaml())
+                .containsPattern("KAFKA_SSL_KEYSTORE_LOCATION\\s+value: " + file)
+                .containsPattern("KAFKA_SECURITY_PROTOCOL\\s+value: SSL");
+    }
+
+    @Test
+    void certManagerIssuesLoginsFromTheirOwnCa() {
+        String yaml = Environment.only(SECURE.certificateLogin("orders").certificateFrom(Issuer.ofCluster("company")))
+                .externalSecrets()
+                .yaml();
+
+        assertThat(yaml.split("(?m)^---$", -1))
+                .filteredOn(object -> object.contains("commonName: orders.1") || object.contains("commonName: nobody"))
+                .hasSize(2)
+                .allSatisfy(object -> assertThat(object)
+                        .contains("name: kafka-logins-ca", "CombinedPEM", "PKCS8")
+                        .doesNotContain("company"));
+    }
+
+    @Test
+    void aRevocationAndAnotherLoginRestartNoBroker() {
+        KafkaStack first = SECURE.certificateLogin("orders");
+        Change change = Changes.between(
+                Snapshot.ofText("old", first.yaml()),
+                Snapshot.ofText(
+                        "new",
+                        first.certificateLogin("orders", 2)
+                                .certificateLogin("mailer")
+                                .yaml()));
+
+        assertThat(change.text()).contains("the former certificate is revoked: orders");
+        assertThat(change.has(List.of(Effect.ROLLS, Effect.AT_RISK, Effect.IGNORED, Effect.REJECTED)))
+                .as(change.text())
+                .isFalse();
     }
 }

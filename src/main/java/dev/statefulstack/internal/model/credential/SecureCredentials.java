@@ -37,6 +37,11 @@ final class SecureCredentials {
                 Credential exporter = password("password of the exporter", path + "/" + SecurePaths.PASSWORD, read);
                 // A Job sets one password. A server that mounts the Secret reads both.
                 all.add(read == Read.JOB ? exporter : exporter.acceptingSpare());
+            } else if (path.equals(SecurePaths.LOGINS_TRUST)) {
+                all.add(certificate(SecurePaths.NOBODY, path, read));
+            } else if (path.startsWith(SecurePaths.LOGIN_CERTIFICATES + "/")) {
+                all.add(certificate(path.substring(SecurePaths.LOGIN_CERTIFICATES.length() + 1), path, read)
+                        .ofClients());
             } else if (path.equals(SecurePaths.ADMIN_CERTIFICATE)) {
                 all.add(certificate("admin", path, read));
             } else if (path.startsWith(SecurePaths.LOGINS + "/") && usersHaveCertificates) {
