@@ -51,11 +51,16 @@ final class Declared {
         }
     }
 
-    private void addLine(String[] words) {
+    private void addLine(String[] words) throws IOException, GeneralSecurityException, BadSecret {
         switch (words[0]) {
             case "default-factor" -> defaultFactor = Integer.parseInt(words[1]);
             case "authorizer" -> hasAuthorizer = true;
             case "certificate" -> users.put(words[1], List.of(words[2]));
+            case "exporter" -> {
+                addUser(words[1], root.resolve("monitoring/password"));
+                addAcl(words[1], "LITERAL", "DESCRIBE", "TOPIC", "*");
+                addAcl(words[1], "LITERAL", "DESCRIBE", "GROUP", "*");
+            }
             case "topic" -> topics.add(new Topic(
                     words[1], Integer.parseInt(words[2]), words.length > 3 ? Optional.of(Short.valueOf(words[3])) : Optional.empty()));
             case "config" -> items.put(Ledger.item("config", words[1], words[2]), words[3]);

@@ -3,6 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.plan.Security;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
             all.addQuota(new KafkaOptions.Quota(quota.type(), quota.name(), quota.key(), value));
         }
         for (Login login : CertificateLogins.of(settings)) { all.certificates.put(login.name(), CertificateLogins.principal(login)); }
+if (LagExporter.hasUser(settings)) { all.grants.add("exporter " + Security.MONITORING_USER); }
 if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
             for (Login login : settings.security().logins()) {
                 for (Grant grant : login.grants()) {

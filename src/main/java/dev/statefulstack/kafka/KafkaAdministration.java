@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
@@ -80,7 +81,9 @@ final class KafkaAdministration implements Administration {
         return Optional.empty();
     }
 
-    @Override
+    @Override public @Nullable ConsumerCheck consumers(Workload set, String pod) { return servesClients(set) ? ConsumerGroups.check(server(set), pod) : null; }
+
+@Override
     public String lagUnit() {
         return "records";
     }

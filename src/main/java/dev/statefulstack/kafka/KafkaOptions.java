@@ -47,6 +47,7 @@ static final Option<Boolean> RACKS = Option.of("racksFromZones");
     static final Option<Size> CONTROLLER_SIZE = Option.of("controllerSize");
     static final Option<NodeConstraints> CONTROLLER_NODES = Option.of("controllerNodes");
     static final Option<String> CONTROLLER_STORAGE_CLASS = Option.of("controllerStorageClass");
+    static final Option<Boolean> CONSUMER_LAG = Option.of("consumerLag");
 
     static final Option<ExtraListener> LISTENER = Option.of("listener");
 

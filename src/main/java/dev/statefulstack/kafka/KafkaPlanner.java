@@ -9,6 +9,7 @@ import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Lifecycle;
+import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
@@ -193,12 +194,17 @@ final class KafkaPlanner {
                         guards,
                         configs(serving),
                         tasks(brokers),
-                        metrics == null ? List.of() : MetricsAgent.monitors(settings),
+                        monitors(),
                         certificates()));
         return KafkaGate.applyTo(plan, all.get(0), image, listeners);
     }
 
-    /** One certificate per Secret, with the requirements of all listeners that use it. */
+    private List<Monitor> monitors() {
+ List<Monitor> ofAgent = metrics == null ? List.of() : MetricsAgent.monitors(settings);
+ return LagExporter.isEnabled(settings) ? List.of(LagExporter.addTo(ofAgent, settings)) : ofAgent;
+}
+
+/** One certificate per Secret, with the requirements of all listeners that use it. */
     private List<Certificate> certificates() {
         Map<String, Set<Certificate.Need>> needs = new LinkedHashMap<>();
         Map<String, Listener> first = new LinkedHashMap<>();
@@ -234,7 +240,8 @@ return certificates;
         if (metrics != null) {
             configs.add(metrics.config());
         }
-        return configs;
+        if (LagExporter.isEnabled(settings)) { configs.add(LagExporter.config(settings)); }
+return configs;
     }
 
     private List<Task> tasks(List<NodeGroup> brokers) {

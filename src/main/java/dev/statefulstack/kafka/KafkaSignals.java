@@ -1,5 +1,7 @@
 package dev.statefulstack.kafka;
 
+import java.util.ArrayList;
+import dev.statefulstack.stack.Settings;
 import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.monitoring.Panel;
@@ -70,7 +72,29 @@ final class KafkaSignals {
                     "kafka_network_socketserver_networkprocessoravgidle_percent{$own}"),
             JmxAgent.HEAP);
 
-    static final Signals ALL = new Signals("Kafka", ALERTS, PANELS);
+    private static final List<Alert> LAG_ALERTS = List.of(
+            // A transaction's marker leaves a lag of 1.
+            Alert.warning(
+                    "ConsumerGroupStuck",
+                    10,
+                    "sum by (consumergroup, topic) (kafka_consumergroup_lag{$own} > 1 and changes(kafka_consumergroup_current_offset{$own}[5m]) == 0)",
+                    "The consumer group {{ $labels.consumergroup }} has unread records in {{ $labels.topic }}, and commits no offsets.",
+                    "Its consumers are down, or fail on one record. Check their logs."),
+            Alert.critical(
+                    "ConsumerOffsetsExpired",
+                    5,
+                    "sum by (consumergroup, topic) (max by (topic, partition) (kafka_topic_partition_oldest_offset{$own}) - on (topic, partition) group_right () max by (consumergroup, topic, partition) (kafka_consumergroup_current_offset{$own}) > 1)",
+                    "Retention has deleted records of {{ $labels.topic }} that the consumer group {{ $labels.consumergroup }} has not read.",
+                    "Its consumers continue where auto.offset.reset says. Raise the topic's retention, or add consumers."));
 
     private KafkaSignals() {}
+
+    static Signals of(Settings settings) {
+        if (!LagExporter.isEnabled(settings)) {
+            return new Signals("Kafka", ALERTS, PANELS);
+        }
+        List<Panel> panels = new ArrayList<>(PANELS);
+        panels.add(Panel.by("consumergroup", "Consumer lag", Unit.NUMBER, "kafka_consumergroup_lag_sum{$own}"));
+        return new Signals("Kafka", ALERTS, panels, List.of(LagExporter.of(settings)), List.of(), "").with(LAG_ALERTS);
+    }
 }

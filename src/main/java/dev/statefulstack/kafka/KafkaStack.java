@@ -298,6 +298,15 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     /**
+     * Exports the lag of consumer groups from the Deployment {@code <name>-lag}, with the metric names of kafka_exporter. With
+     * {@code monitoring}, it also adds a panel and alerts. No broker restarts.
+     */
+public KafkaStack consumerLag() { return record(KafkaOptions.CONSUMER_LAG, true); }
+
+/** Undoes {@link #consumerLag}. */
+public KafkaStack withoutConsumerLag() { return unset(KafkaOptions.CONSUMER_LAG); }
+
+/**
      * Adds a plaintext client listener without authentication, or replaces the listener of that name. The client Service
      * exposes its port.
      *
@@ -556,7 +565,8 @@ public KafkaStack withoutExternalCertificateLogins() { return unset(KafkaOptions
     }
 
     /**
-     * Sets the image of the Job that maintains topics and logins. It needs {@code sh}, and {@code java} and {@code javac} of version 17
+     * Sets the image of the Job that maintains topics and logins, and of {@link #consumerLag}.
+     * It needs {@code sh}, and {@code java} and {@code javac} of version 17
      * to 21. Default: Eclipse Temurin 21.
      */
 public KafkaStack jdkImage(String image) { return set(KafkaOptions.JDK_IMAGE, image); }
@@ -819,6 +829,6 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
 
     @Override
     protected Signals signals(Settings settings) {
-        return KafkaSignals.ALL;
+        return KafkaSignals.of(settings);
     }
 }

@@ -3,7 +3,9 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Security;
+import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +47,10 @@ final class KafkaState {
         AdminJobs jobs = new KafkaPlanner(settings).adminJobs();
         Map<String, String> files = AdminProgram.files("Reconcile", "Declared", "Ledger", "Topics", "Users", "Acls", "Quotas", "Report", "Clients");
         files.put(Declarations.FILE, Declarations.of(settings).text());
-        return new DesiredState(
-                jobs.program(
-                        hasAdministrator ? List.of(Security.adminPasswordFile(security.adminPassword())) : List.of()),
+        List<Storage.Files> passwords = new ArrayList<>();
+if (hasAdministrator) { passwords.add(Security.adminPasswordFile(security.adminPassword())); }
+if (LagExporter.hasUser(settings)) { passwords.add(security.monitoringFiles()); }
+return new DesiredState(jobs.program(passwords),
                 files,
                 AdminProgram.command(SecurePaths.DESIRED_STATE, "Reconcile", SecurePaths.ROOT, "/dev/termination-log"));
     }

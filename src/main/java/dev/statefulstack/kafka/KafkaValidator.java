@@ -159,7 +159,7 @@ if (hasSecurityOptions(options)) {
 
     private boolean hasSecurityOptions(Options options) {
         for (Option<?> option : List.of(
-                KafkaOptions.LISTENER,
+                KafkaOptions.CONSUMER_LAG, KafkaOptions.LISTENER,
                 KafkaOptions.INTERNAL_TLS,
                 KafkaOptions.CLIENT_CERTIFICATES,
                 KafkaOptions.PLAIN,

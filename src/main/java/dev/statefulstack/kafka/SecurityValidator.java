@@ -6,6 +6,7 @@ import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Security;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
@@ -69,6 +70,11 @@ final class SecurityValidator extends ChecksBase {
             "without an authorizer, every user can read, write and delete all topics",
             "Apache Kafka documentation: authorization and ACLs");
 
+    private static final Rule LAG = Rule.fatal(
+            "kafka-consumer-lag-without-login",
+            "the exporter connects as a client, with a SCRAM user that only a secure stack creates",
+            "statefulstack");
+
     private final KafkaSecurityMode mode;
 
     SecurityValidator(Settings settings, Report report) {
@@ -82,12 +88,35 @@ final class SecurityValidator extends ChecksBase {
         plain();
         members();
         logins();
+        checkLagExporter();
         if (mode.hasSecureListeners()) {
             secure();
         } else {
             reportNoEffect(
                     settings.adminPasswordSetting(), "only a secure stack has an administrator", "call .secure()");
             sharedCa();
+        }
+    }
+
+    private void checkLagExporter() {
+        Setting<Boolean> lag = settings.options().setting(KafkaOptions.CONSUMER_LAG);
+        if (lag == null) {
+            return;
+        }
+        if (settings.options().find(KafkaOptions.CLIENT_CERTIFICATES) != null) {
+            add(
+                    LAG,
+                    lag,
+                    "the exporter has no client certificate",
+                    "replace .clientCertificates() with .secure() and .certificateLogin(name)");
+        } else if (!mode.hasSecureListeners() && KafkaState.authenticates(settings)) {
+            add(LAG, lag, "clients must authenticate, and the exporter has no user", "call .secure()");
+        } else if (Passwords.users(settings).containsKey(Security.MONITORING_USER)) {
+            add(
+                    USER_TAKEN,
+                    lag,
+                    "the user '" + Security.MONITORING_USER + "' is also that of the exporter",
+                    "rename your user");
         }
     }
 

@@ -58,6 +58,9 @@ final class StatusCommand implements Callable<Integer> {
                     new Status.Knowledge(Systems.diagnostics(), Systems.changes()),
                     limit,
                     Instant.now());
+            if (input.hasName()) {
+                status = status.withConsumers(found.cluster().kube(), limit);
+            }
             String context = found.cluster().context();
             if (format == Format.JSON) {
                 commands.data.print(status.json(context));

@@ -53,6 +53,11 @@ public interface Administration {
         return Math.max(0, leader - follower);
     }
 
+    /** Returns how to ask a member for the lag of consumer groups; null if it cannot tell. */
+    default @Nullable ConsumerCheck consumers(Workload set, String pod) {
+        return null;
+    }
+
     /** Returns how to move the leader; null if the system has no command for that. */
     default @Nullable Handover handover() {
         return null;

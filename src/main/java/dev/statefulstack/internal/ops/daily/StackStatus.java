@@ -29,7 +29,8 @@ record StackStatus(
         Value<Instant> certificate,
         List<String> problems,
         List<String> unseen,
-        Drift drift) {
+        Drift drift,
+        Consumers consumers) {
     static final String NO_LEADER = "none";
     static final Instant NEVER = Instant.EPOCH;
 
@@ -48,7 +49,13 @@ record StackStatus(
                 Value.none(),
                 problems.isEmpty() ? List.of("it is in the manifests, but not in the cluster") : problems,
                 List.of(),
-                Drift.NONE);
+                Drift.NONE,
+                Consumers.NONE);
+    }
+
+    StackStatus with(Consumers read) {
+        return new StackStatus(
+                stack, isAbsent, leader, members, backup, restoreTest, certificate, problems, unseen, drift, read);
     }
 
     /** Returns risks that do not make the stack unhealthy. */

@@ -73,6 +73,16 @@ public final class Status {
         return new Status(all, now);
     }
 
+    /** Returns a copy with the consumer groups, which cost one more command for each stack that has any. */
+    public Status withConsumers(Kube kube, Duration timeout) {
+        Answers answers = new Answers(kube, timeout);
+        return new Status(
+                stacks.stream()
+                        .map(each -> each.isAbsent() ? each : each.with(Consumers.read(each.stack(), answers)))
+                        .toList(),
+                now);
+    }
+
     /** Whether every stack is healthy or stopped, and everything could be read. */
     public boolean isWell() {
         return stacks.stream().allMatch(StackStatus::isWell);
@@ -201,7 +211,8 @@ public final class Status {
                     certificate,
                     masked(findings.problems),
                     masked(findings.unseen),
-                    drifts.getOrDefault(stack.namespace(), Drift.NONE).of(stack));
+                    drifts.getOrDefault(stack.namespace(), Drift.NONE).of(stack),
+                    Consumers.NONE);
         }
 
         StackStatus absent(LiveStack stack) {

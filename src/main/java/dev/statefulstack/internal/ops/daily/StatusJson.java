@@ -63,7 +63,9 @@ final class StatusJson {
                 "drift",
                 drift,
                 "warnings",
-                each.warnings());
+                each.warnings(),
+                "consumerGroups",
+                each.consumers().json());
     }
 
     private static Object member(StackStatus.Member each) {

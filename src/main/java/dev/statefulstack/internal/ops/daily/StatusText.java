@@ -34,6 +34,7 @@ final class StatusText {
         StringBuilder text = new StringBuilder(table(rows));
         for (StackStatus each : stacks) {
             text.append(withMembers && !each.members().isEmpty() ? "\n" + members(each) : "");
+            text.append(each.consumers().text());
         }
         String drift = stacks.stream()
                 .flatMap(each -> each.drift().parts().stream())
@@ -116,7 +117,7 @@ final class StatusText {
                 : span.toHours() >= 2 ? span.toHours() + "h" : Math.max(0, span.toMinutes()) + "m";
     }
 
-    private static String table(List<List<String>> rows) {
+    static String table(List<List<String>> rows) {
         int[] widths = new int[rows.get(0).size()];
         for (List<String> row : rows) {
             Arrays.setAll(

@@ -1,0 +1,21 @@
+package dev.statefulstack.internal.model.health;
+
+import dev.statefulstack.annotation.Internal;
+import java.util.function.Function;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+/**
+ * A read-only command that shows how far the consumers of a whole stack are behind.
+ *
+ * @param lags what a valid response shows
+ */
+@Internal
+public record ConsumerCheck(HealthCheck command, Function<String, List<Lag>> lags) {
+    /**
+     * What a group has yet to read in one topic.
+     *
+     * @param records null if a partition's end is unknown
+     * @param consumers how many members read the topic now
+     */
+    public record Lag(String group, String topic, @Nullable Long records, int consumers) {}
+}

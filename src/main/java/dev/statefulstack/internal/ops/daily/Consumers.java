@@ -1,0 +1,88 @@
+package dev.statefulstack.internal.ops.daily;
+
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.text.redact.Redactor;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
+import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.internal.model.health.ConsumerCheck;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import java.util.ArrayList;
+import java.util.Objects;
+import dev.statefulstack.internal.ops.live.Answers;
+/**
+ * The consumer groups of a stack, those that are furthest behind first. They belong to applications, so they do not affect its health.
+ *
+ * @param failure why they are unknown; otherwise empty
+ */
+record Consumers(Value<List<ConsumerCheck.Lag>> lags, String failure) {
+    static final Consumers NONE = new Consumers(Value.none(), "");
+
+    private static final int SHOWN = 10;
+
+    /** Asks one member. */
+    static Consumers read(LiveStack stack, Answers answers) {
+        Administration system = stack.administration();
+        Consumers found = NONE;
+        for (LiveStack.Member member : stack.members()) {
+            ConsumerCheck check = system == null ? null : system.consumers(member.set(), member.name());
+            if (check != null && member.isReady()) {
+                Answers.Answer answer = answers.to(new Answers.Query(member, check.command()));
+                return answer.isGiven()
+                        ? sorted(check.lags().apply(answer.text()))
+                        : new Consumers(Value.unknown(), answer.failure());
+            } else if (check != null) {
+                found = new Consumers(Value.unknown(), "no member is ready");
+            }
+        }
+        return found;
+    }
+
+    private static Consumers sorted(List<ConsumerCheck.Lag> lags) {
+        return new Consumers(
+                Value.of(lags.stream()
+                        .sorted(Comparator.comparingLong(
+                                lag -> -Objects.requireNonNullElse(lag.records(), Long.MAX_VALUE)))
+                        .toList()),
+                "");
+    }
+
+    String text() {
+        List<ConsumerCheck.Lag> all = lags.known();
+        if (all == null || all.isEmpty()) {
+            return lags.isUnknown() ? "\nthe consumer groups are unknown: " + Printable.line(failure) + "\n" : "";
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("GROUP", "TOPIC", "LAG", "CONSUMERS"));
+        all.stream()
+                .limit(SHOWN)
+                .forEach(lag -> rows.add(List.of(
+                        Redactor.text(lag.group()),
+                        lag.topic(),
+                        records(lag).toString(),
+                        Integer.toString(lag.consumers()))));
+        return "\n" + StatusText.table(rows)
+                + (all.size() > SHOWN ? "and " + (all.size() - SHOWN) + " more in --format json\n" : "");
+    }
+
+    @Nullable
+    Object json() {
+        return lags.json(all -> all.stream()
+                .map(lag -> Json.object(
+                        "group",
+                        Redactor.text(lag.group()),
+                        "topic",
+                        lag.topic(),
+                        "lag",
+                        records(lag),
+                        "consumers",
+                        lag.consumers()))
+                .toList());
+    }
+
+    private static Object records(ConsumerCheck.Lag lag) {
+        return Objects.requireNonNullElse(lag.records(), Value.UNKNOWN);
+    }
+}
