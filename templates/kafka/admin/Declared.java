@@ -23,6 +23,7 @@ final class Declared {
     final NavigableMap<String, String> items = new TreeMap<>();
 
     int defaultFactor;
+    String minInSync;
     boolean hasAuthorizer;
 
     private final Path root;
@@ -54,6 +55,12 @@ final class Declared {
     private void addLine(String[] words) throws IOException, GeneralSecurityException, BadSecret {
         switch (words[0]) {
             case "default-factor" -> defaultFactor = Integer.parseInt(words[1]);
+            case "min-in-sync" -> {
+                minInSync = words[1];
+                if (words[2].equals("custom")) {
+                    items.put(Topics.MIN_IN_SYNC, minInSync);
+                }
+            }
             case "authorizer" -> hasAuthorizer = true;
             case "certificate" -> users.put(words[1], List.of(words[2]));
             case "exporter" -> {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.serialization.*;
  *
  * <pre>
  * config|TOPIC|KEY    quota|users or clients|NAME|KEY    user|USER    password|USER|HASH    acl|USER|PATTERN|OPERATION|TYPE|NAME
+ * cluster|KEY
  * </pre>
  */
 final class Ledger {

@@ -5,10 +5,15 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** Creates the declared topics, and changes their partitions and settings. Other topics keep their settings, and so their records. */
 record Topics(Admin admin, Declared declared, NavigableSet<String> obsolete, Report report) {
+    static final String MIN_IN_SYNC = "cluster|min.insync.replicas";
+
     /** A controller refuses a request that needs more than 10,000 metadata records. */
     private static final int RECORDS = 2000;
 
     void reconcile(Set<String> existing) throws Exception {
+        if (declared.items.containsKey(MIN_IN_SYNC) || obsolete.contains(MIN_IN_SYNC)) {
+            setMinInSync();
+        }
         int done = 0;
         for (var batch : Clients.batches(declared.topics, RECORDS, topic -> 1 + topic.partitions() + settings(topic.name()).size())) {
             System.out.println("progress: topic " + (done + 1) + " of " + declared.topics.size());
@@ -19,6 +24,17 @@ record Topics(Admin admin, Declared declared, NavigableSet<String> obsolete, Rep
                 configure(old);
             }
             done += batch.size();
+        }
+    }
+
+    /** From 4.1 on, Kafka stores the first start's minimum, which overrides the brokers' configuration and cannot be deleted. */
+    private void setMinInSync() throws Exception {
+        ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
+        ConfigEntry wanted = new ConfigEntry("min.insync.replicas", declared.minInSync);
+        ConfigEntry stored = admin.describeConfigs(List.of(cluster)).all().get().get(cluster).get(wanted.name());
+        if (stored != null && !wanted.value().equals(stored.value())) {
+            var result = admin.incrementalAlterConfigs(Map.of(cluster, List.of(new AlterConfigOp(wanted, AlterConfigOp.OpType.SET))));
+            report.await("set min.insync.replicas to " + wanted.value(), result.all(), List.of(MIN_IN_SYNC));
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  *
  * <pre>
  * default-factor 3
+ * min-in-sync 2 computed
  * authorizer
  * certificate billing _certificate.billing.1
  * topic orders 12 3
@@ -34,18 +35,24 @@ final class Declarations {
     private final Map<String, Map<String, String>> configs = new TreeMap<>();
     private final Map<String, KafkaOptions.Quota> quotas = new TreeMap<>();
     private final Map<String, String> certificates = new TreeMap<>();
-private final List<String> grants = new ArrayList<>();
+    private final List<String> grants = new ArrayList<>();
 
-    /** The lines about the whole Kafka cluster. */
-private String header = "";
+    private String defaultFactor = "";
+    private String minInSync = "";
+    private boolean setsMinInSync;
+    private boolean hasAuthorizer;
 
-private Declarations() {}
+    private Declarations() {}
 
     static Declarations of(Settings settings) {
         Options options = settings.options();
         boolean isSmall = options.find(KafkaOptions.SMALL_TOPICS) != null;
         Declarations all = new Declarations();
-all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.hasAuthorizer(settings) ? "\nauthorizer\n" : "\n");
+        Replication defaults = Replication.of(settings);
+        all.defaultFactor = Integer.toString(defaults.factor());
+        all.minInSync = Integer.toString(defaults.minInSync());
+        all.setsMinInSync = Replication.isCustom(settings);
+        all.hasAuthorizer = KafkaState.hasAuthorizer(settings);
         for (KafkaOptions.Topic topic : options.values(KafkaOptions.TOPIC)) {
             all.topics.put(
                     topic.name(), isSmall ? new KafkaOptions.Topic(topic.name(), topic.partitions(), null) : topic);
@@ -59,9 +66,13 @@ all.header = "default-factor " + Math.min(3, settings.replicas()) + (KafkaState.
             String value = String.valueOf(Quantities.parseBytes(quota.value()));
             all.addQuota(new KafkaOptions.Quota(quota.type(), quota.name(), quota.key(), value));
         }
-        for (Login login : CertificateLogins.of(settings)) { all.certificates.put(login.name(), CertificateLogins.principal(login)); }
-if (LagExporter.hasUser(settings)) { all.grants.add("exporter " + Security.MONITORING_USER); }
-if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
+        for (Login login : CertificateLogins.of(settings)) {
+            all.certificates.put(login.name(), CertificateLogins.principal(login));
+        }
+        if (LagExporter.hasUser(settings)) {
+            all.grants.add("exporter " + Security.MONITORING_USER);
+        }
+        if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
             for (Login login : settings.security().logins()) {
                 for (Grant grant : login.grants()) {
                     all.grants.add(line(login, grant));
@@ -72,14 +83,22 @@ if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
     }
 
     private static String line(Login login, Grant grant) {
- String operation = grant.writes() ? "WRITE" : "READ";
- String type = grant.isOfGroup() ? "GROUP" : grant.isOfTransactions() ? "TRANSACTIONAL_ID" : "TOPIC";
- // The Job of an older version may still run, and would remove the ACL of a grant in another format.
- return type.equals("TOPIC") && !grant.isPrefix() ? String.join(" ", "grant", login.name(), operation, grant.name())
-   : String.join(" ", "acl", login.name(), grant.isPrefix() ? "PREFIXED" : "LITERAL", operation, type, grant.name());
-}
+        String operation = grant.writes() ? "WRITE" : "READ";
+        String type = grant.isOfGroup() ? "GROUP" : grant.isOfTransactions() ? "TRANSACTIONAL_ID" : "TOPIC";
+        // The Job of an older version may still run, and would remove the ACL of a grant in another format.
+        return type.equals("TOPIC") && !grant.isPrefix()
+                ? String.join(" ", "grant", login.name(), operation, grant.name())
+                : String.join(
+                        " ",
+                        "acl",
+                        login.name(),
+                        grant.isPrefix() ? "PREFIXED" : "LITERAL",
+                        operation,
+                        type,
+                        grant.name());
+    }
 
-/** Reads all but the grants, and skips lines that it does not understand. */
+    /** Reads what {@code plan} compares, and skips lines that it does not understand. */
     static Declarations parse(String text) {
         Declarations all = new Declarations();
         for (String line : text.lines().map(String::strip).toList()) {
@@ -87,8 +106,14 @@ if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
             if (line.matches("topic\\s+\\S+(\\s+\\d{1,9}){1,2}")) {
                 Integer factor = words.length > 3 ? Integer.valueOf(words[3]) : null;
                 all.topics.put(words[1], new KafkaOptions.Topic(words[1], Integer.parseInt(words[2]), factor));
-            } else if (words[0].equals("certificate") && words.length == 3) { all.certificates.put(words[1], words[2]);
-} else if (words[0].equals("config") && words.length == 4) {
+            } else if (words[0].equals("certificate") && words.length == 3) {
+                all.certificates.put(words[1], words[2]);
+            } else if (line.matches("default-factor \\d{1,9}")) {
+                all.defaultFactor = words[1];
+            } else if (line.matches("min-in-sync \\d{1,9} custom")) {
+                all.minInSync = words[1];
+                all.setsMinInSync = true;
+            } else if (words[0].equals("config") && words.length == 4) {
                 all.addConfig(words[1], words[2], words[3]);
             } else if (words[0].equals("quota") && words.length == 5) {
                 all.addQuota(new KafkaOptions.Quota(words[1], words[2], words[3], words[4]));
@@ -105,6 +130,16 @@ if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
         quotas.put(quota.type() + " " + quota.name() + " " + quota.key(), quota);
     }
 
+    /** Returns the default replication factor; empty in the manifests of older versions. */
+    String defaultFactor() {
+        return defaultFactor;
+    }
+
+    /** Returns the {@code min.insync.replicas} that the Job sets for the whole Kafka cluster; empty for none. */
+    String customMinInSync() {
+        return setsMinInSync ? minInSync : "";
+    }
+
     /** By name. */
     Map<String, KafkaOptions.Topic> topics() {
         return topics;
@@ -119,10 +154,15 @@ if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
     }
 
     /** Returns the principal of each login that has a certificate. */
-Map<String, String> certificates() { return certificates; }
+    Map<String, String> certificates() {
+        return certificates;
+    }
 
-String text() {
-        StringBuilder text = new StringBuilder(header); certificates.forEach((login, principal) -> text.append("certificate " + login + " " + principal + "\n"));
+    String text() {
+        StringBuilder text = new StringBuilder("default-factor " + defaultFactor + "\n");
+        text.append("min-in-sync " + minInSync + (setsMinInSync ? " custom\n" : " computed\n"));
+        text.append(hasAuthorizer ? "authorizer\n" : "");
+        certificates.forEach((login, principal) -> text.append("certificate " + login + " " + principal + "\n"));
         topics.forEach((name, topic) -> {
             text.append("topic " + name + " " + topic.partitions())
                     .append(topic.factor() == null ? "\n" : " " + topic.factor() + "\n");

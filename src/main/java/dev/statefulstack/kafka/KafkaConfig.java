@@ -35,8 +35,8 @@ final class KafkaConfig {
         COMPUTED.put("security.inter.broker.protocol", ports);
         COMPUTED.put("log.dir", "data is on the volume; call .storage(size)");
         COMPUTED.put("log.dirs", "data is on the volume; call .storage(size)");
-        COMPUTED.put("default.replication.factor", members);
-        COMPUTED.put("min.insync.replicas", members);
+        COMPUTED.put("default.replication.factor", "call .defaultReplicationFactor(n)");
+        COMPUTED.put("min.insync.replicas", "call .minInSyncReplicas(n)");
         COMPUTED.put("offsets.topic.replication.factor", members);
         COMPUTED.put("transaction.state.log.replication.factor", members);
         COMPUTED.put("transaction.state.log.min.isr", members);

@@ -47,9 +47,8 @@ final class KafkaEnvironment {
      * The variables, ordered so that each refers only to earlier ones.
      *
      * @param ordinalLabel whether the node's id is in a label of the pod; otherwise a wrapper sets it
-     * @param brokers how many nodes can hold replicas
      */
-    List<Env> variables(boolean ordinalLabel, NodeGroup voters, int brokers) {
+    List<Env> variables(boolean ordinalLabel, NodeGroup voters) {
         add(Env.podName());
         if (ordinalLabel) {
             add(new Env(ConfigKey.NODE_ID.variable(), Env.Self.ORDINAL));
@@ -78,7 +77,7 @@ final class KafkaEnvironment {
         set(
                 ConfigKey.LOG_DIRS,
                 settings.release() == null ? ImageFamily.LOG_DIRS : ImageFamily.DATA + "/" + BitnamiChart.DATA_FOLDER);
-        replication(Math.min(3, brokers), brokers >= 3 ? 2 : 1);
+        replication(Replication.of(settings));
         add(Env.of("KAFKA_HEAP_OPTS", heapOptions()));
         if (image.contract().performanceOptions() != null) {
             add(Env.of(KafkaConfig.PERFORMANCE_OPTIONS, image.contract().performanceOptions()));
@@ -143,17 +142,19 @@ final class KafkaEnvironment {
     }
 
     /**
-     * With three or more brokers: replication factor 3 and {@code min.insync.replicas} 2, so writes survive one failure.
+     * Sets the replication factors and minimums.
      * Kafka's defaults are 1 for user topics and 3 for internal topics, and neither fits every cluster size.
      *
      * <p>The controllers supply the default replication factor, so dedicated controllers need it too. Source: tested on
      * Kafka 3.6.1 and 4.4.0; KAFKA-19655.
      */
-    private void replication(int factor, int inSync) {
+    private void replication(Replication defaults) {
+        int factor = defaults.internalFactor();
+        int inSync = Replication.minInSyncFor(factor);
         if (nodes.kind().isController() || brokersCreateTopics()) {
-            set(ConfigKey.FACTOR, factor);
+            set(ConfigKey.FACTOR, defaults.factor());
         }
-        set(ConfigKey.MIN_IN_SYNC, inSync);
+        set(ConfigKey.MIN_IN_SYNC, defaults.minInSync());
         if (nodes.kind() == NodeGroup.Kind.CONTROLLER
                 || (nodes.kind() == NodeGroup.Kind.BROKER && brokersCreateTopics())) {
             set(ConfigKey.PARTITIONS, 1);

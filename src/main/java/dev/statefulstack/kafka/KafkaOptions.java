@@ -59,7 +59,9 @@ static final Option<Boolean> RACKS = Option.of("racksFromZones");
             Option.holding("plain", "users", plain -> plain.users().keySet());
     static final Option<MemberPasswords> MEMBER_PASSWORDS = Option.of("memberPasswords");
 
-    static final Option<String> JDK_IMAGE = Option.of("jdkImage");
+    static final Option<Integer> FACTOR = Option.of("defaultReplicationFactor");
+static final Option<Integer> MIN_IN_SYNC = Option.of("minInSyncReplicas");
+static final Option<String> JDK_IMAGE = Option.of("jdkImage");
 static final Option<Topic> TOPIC = Option.of("topic");
     static final Option<TopicConfig> TOPIC_CONFIG = Option.of("topicConfig");
     static final Option<Quota> QUOTA = Option.of("userQuota");

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ConfigData;
@@ -9,7 +10,6 @@ import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
@@ -188,23 +188,16 @@ final class KafkaPlanner {
         Plan plan = settings.plan(
                 "kafka",
                 String.valueOf(image.version()),
-                new Plan.Parts(
-                        groups,
-                        accesses,
-                        guards,
-                        configs(serving),
-                        tasks(brokers),
-                        monitors(),
-                        certificates()));
+                new Plan.Parts(groups, accesses, guards, configs(serving), tasks(brokers), monitors(), certificates()));
         return KafkaGate.applyTo(plan, all.get(0), image, listeners);
     }
 
     private List<Monitor> monitors() {
- List<Monitor> ofAgent = metrics == null ? List.of() : MetricsAgent.monitors(settings);
- return LagExporter.isEnabled(settings) ? List.of(LagExporter.addTo(ofAgent, settings)) : ofAgent;
-}
+        List<Monitor> ofAgent = metrics == null ? List.of() : MetricsAgent.monitors(settings);
+        return LagExporter.isEnabled(settings) ? List.of(LagExporter.addTo(ofAgent, settings)) : ofAgent;
+    }
 
-/** One certificate per Secret, with the requirements of all listeners that use it. */
+    /** One certificate per Secret, with the requirements of all listeners that use it. */
     private List<Certificate> certificates() {
         Map<String, Set<Certificate.Need>> needs = new LinkedHashMap<>();
         Map<String, Listener> first = new LinkedHashMap<>();
@@ -231,7 +224,7 @@ final class KafkaPlanner {
                             : settings.certificate(secret, certificateNames(listener), all));
         });
         certificates.addAll(CertificateLogins.certificates(settings));
-return certificates;
+        return certificates;
     }
 
     private List<ConfigData> configs(NodeGroup serving) {
@@ -240,8 +233,10 @@ return certificates;
         if (metrics != null) {
             configs.add(metrics.config());
         }
-        if (LagExporter.isEnabled(settings)) { configs.add(LagExporter.config(settings)); }
-return configs;
+        if (LagExporter.isEnabled(settings)) {
+            configs.add(LagExporter.config(settings));
+        }
+        return configs;
     }
 
     private List<Task> tasks(List<NodeGroup> brokers) {
@@ -314,8 +309,7 @@ return configs;
                 CONTAINER,
                 settings.image(),
                 nodes.identity().idBase() > 0 ? script("broker-id.sh") : command(nodes.kind(), ordinalLabel),
-                new KafkaEnvironment(settings, image, nodes, listeners)
-                        .variables(ordinalLabel, voters, settings.replicas()),
+                new KafkaEnvironment(settings, image, nodes, listeners).variables(ordinalLabel, voters),
                 nodes.resources(),
                 new Container.Security(settings.user(image.contract().user()), true));
         return Group.stateful(

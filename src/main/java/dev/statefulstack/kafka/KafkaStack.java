@@ -511,6 +511,18 @@ public KafkaStack externalCertificateLogins() { return record(KafkaOptions.EXTER
 /** Undoes {@link #externalCertificateLogins}. */
 public KafkaStack withoutExternalCertificateLogins() { return unset(KafkaOptions.EXTERNAL_CERTIFICATES); }
 
+/** Sets the replication factor of new topics that have none of their own. Default: 3, or {@link #replicas} if that is lower. */
+public KafkaStack defaultReplicationFactor(int replicationFactor) { return set(KafkaOptions.FACTOR, replicationFactor); }
+
+/** Undoes {@link #defaultReplicationFactor}. */
+public KafkaStack withoutDefaultReplicationFactor() { return unset(KafkaOptions.FACTOR); }
+
+/** Sets {@code min.insync.replicas} for all topics that have none of their own. Default: 2, or 1 if the default factor is below 3. */
+public KafkaStack minInSyncReplicas(int count) { return set(KafkaOptions.MIN_IN_SYNC, count); }
+
+/** Undoes {@link #minInSyncReplicas}. */
+public KafkaStack withoutMinInSyncReplicas() { return unset(KafkaOptions.MIN_IN_SYNC); }
+
 /**
      * Declares a topic with the cluster's default replication factor, or replaces an earlier declaration. A Job creates it, and adds
      * partitions when their number grows. It never deletes a topic.
@@ -731,7 +743,7 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
                         KafkaOptions.CONTROLLER_NODES,
                         KafkaOptions.CONTROLLER_STORAGE_CLASS,
                         KafkaOptions.MORE_BROKERS,
-                        KafkaOptions.RACKS,
+                        KafkaOptions.RACKS, KafkaOptions.FACTOR, KafkaOptions.MIN_IN_SYNC,
                         KafkaOptions.HEAP)
                 .resetKeys(
                         KafkaOptions.CONFIG,
@@ -787,7 +799,7 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
                 ConfigValidator.class,
                 SecurityValidator.class,
                 TopicValidator.class, CertificateLoginValidator.class,
-                QuotaValidator.class,
+                QuotaValidator.class, ReplicationValidator.class,
                 ExternalValidator.class,
                 MetricsValidator.class,
                 SizeRules.class);

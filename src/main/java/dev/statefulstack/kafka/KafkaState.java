@@ -1,11 +1,11 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.plan.Storage;
+import java.util.ArrayList;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Settings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class KafkaState {
     /** The topic in which the Job lists what it has set. No login can own this name. */
     static final String LEDGER = "_statefulstack";
-
-    
 
     private KafkaState() {}
 
@@ -40,20 +38,25 @@ final class KafkaState {
         boolean hasAdministrator = KafkaSecurityMode.of(settings).managesAcls();
         if (!hasAdministrator
                 && !hasLogins
+                && !Replication.isCustom(settings)
                 && settings.options().setting(KafkaOptions.TOPIC) == null
                 && settings.options().setting(KafkaOptions.QUOTA) == null) {
             return null;
         }
         AdminJobs jobs = new KafkaPlanner(settings).adminJobs();
-        Map<String, String> files = AdminProgram.files("Reconcile", "Declared", "Ledger", "Topics", "Users", "Acls", "Quotas", "Report", "Clients");
+        Map<String, String> files = AdminProgram.files(
+                "Reconcile", "Declared", "Ledger", "Topics", "Users", "Acls", "Quotas", "Report", "Clients");
         files.put(Declarations.FILE, Declarations.of(settings).text());
         List<Storage.Files> passwords = new ArrayList<>();
-if (hasAdministrator) { passwords.add(Security.adminPasswordFile(security.adminPassword())); }
-if (LagExporter.hasUser(settings)) { passwords.add(security.monitoringFiles()); }
-return new DesiredState(jobs.program(passwords),
+        if (hasAdministrator) {
+            passwords.add(Security.adminPasswordFile(security.adminPassword()));
+        }
+        if (LagExporter.hasUser(settings)) {
+            passwords.add(security.monitoringFiles());
+        }
+        return new DesiredState(
+                jobs.program(passwords),
                 files,
                 AdminProgram.command(SecurePaths.DESIRED_STATE, "Reconcile", SecurePaths.ROOT, "/dev/termination-log"));
     }
-
-    
 }

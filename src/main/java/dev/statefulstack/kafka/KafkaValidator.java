@@ -142,13 +142,19 @@ final class KafkaValidator extends ChecksBase {
         }
         if (options.setting(KafkaOptions.TOPIC) != null
                 || options.setting(KafkaOptions.TOPIC_CONFIG) != null
-                || options.setting(KafkaOptions.QUOTA) != null || options.setting(KafkaOptions.JDK_IMAGE) != null
+                || options.setting(KafkaOptions.QUOTA) != null
+                || options.setting(KafkaOptions.JDK_IMAGE) != null
                 || !settings.loginSettings().isEmpty()) {
             new TopicValidator(settings, report, image).run();
             new QuotaValidator(settings, report).run();
         }
-        if (!settings.loginSettings().isEmpty() || options.setting(KafkaOptions.EXTERNAL_CERTIFICATES) != null) { new CertificateLoginValidator(settings, report).run(); }
-if (hasSecurityOptions(options)) {
+        if (!settings.loginSettings().isEmpty() || options.setting(KafkaOptions.EXTERNAL_CERTIFICATES) != null) {
+            new CertificateLoginValidator(settings, report).run();
+        }
+        if (Replication.isCustom(settings)) {
+            new ReplicationValidator(settings, report).run();
+        }
+        if (hasSecurityOptions(options)) {
             new SecurityValidator(settings, report).run();
         }
         if (options.setting(KafkaOptions.CONFIG) != null
@@ -159,7 +165,8 @@ if (hasSecurityOptions(options)) {
 
     private boolean hasSecurityOptions(Options options) {
         for (Option<?> option : List.of(
-                KafkaOptions.CONSUMER_LAG, KafkaOptions.LISTENER,
+                KafkaOptions.CONSUMER_LAG,
+                KafkaOptions.LISTENER,
                 KafkaOptions.INTERNAL_TLS,
                 KafkaOptions.CLIENT_CERTIFICATES,
                 KafkaOptions.PLAIN,
@@ -438,8 +445,13 @@ if (hasSecurityOptions(options)) {
         for (Setting<KafkaOptions.ExtraListener> setting : settings.options().given(KafkaOptions.LISTENER)) {
             port(setting, setting.get().port(), seen);
         }
-        for (Setting<Login> login : settings.loginSettings()) { if (login.get().hasCertificate()) { port(login, CertificateLogins.PORT.number(), seen); break; } }
-Setting<KafkaMetrics> metrics = settings.options().setting(KafkaOptions.METRICS);
+        for (Setting<Login> login : settings.loginSettings()) {
+            if (login.get().hasCertificate()) {
+                port(login, CertificateLogins.PORT.number(), seen);
+                break;
+            }
+        }
+        Setting<KafkaMetrics> metrics = settings.options().setting(KafkaOptions.METRICS);
         if (metrics != null && metrics.value() != null) {
             port(metrics, metrics.value().port().number(), seen);
         } else if (settings.monitoring() != null) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import java.util.TreeMap;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Spot;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Plans a change of the declared topics and quotas, which it reads from the ConfigMap of {@link KafkaState}. */
@@ -89,7 +89,8 @@ private static final Rule MORE = Rule.info(
                     : null;
             if (config != null && was != null && broker != null) {
                 TopicChange change = new TopicChange(config, was, broker, versions, verdicts);
-                change.topics(); change.certificates();
+                change.topics();
+                change.certificates();
                 if (config.after() == null) {
                     change.withoutJob(
                             text(config.before(), DesiredState.LOGINS).lines().toList());
@@ -99,12 +100,12 @@ private static final Rule MORE = Rule.info(
     }
 
     private void certificates() {
- Map<String, String> revoked = new TreeMap<>(before.certificates());
- revoked.values().removeAll(after.certificates().values());
- report(Effect.IN_PLACE, REVOKED, "the former certificate is revoked: ", List.copyOf(revoked.keySet()), "");
-}
+        Map<String, String> revoked = new TreeMap<>(before.certificates());
+        revoked.values().removeAll(after.certificates().values());
+        report(Effect.IN_PLACE, REVOKED, "the former certificate is revoked: ", List.copyOf(revoked.keySet()), "");
+    }
 
-private void topics() {
+    private void topics() {
         List<String> removed = new ArrayList<>();
         List<String> fewer = new ArrayList<>();
         List<String> more = new ArrayList<>();
@@ -120,11 +121,12 @@ private void topics() {
                 (now.partitions() < old.partitions() ? fewer : more)
                         .add(name + " " + old.partitions() + " -> " + now.partitions());
             }
-            if (!Objects.equals(old.factor(), now.factor()) && !factor(old, was).equals(factor(now, broker))) {
+            if (!Objects.equals(old.factor(), now.factor())
+                    && !factor(old, before, was).equals(factor(now, after, broker))) {
                 factors.add(new FactorChange.Topic(
                         name,
-                        factor(old, was),
-                        factor(now, broker),
+                        factor(old, before, was),
+                        factor(now, after, broker),
                         after.config(name).getOrDefault(TopicKeys.MIN_IN_SYNC, broker.setting(ConfigKey.MIN_IN_SYNC))));
             }
             List<String> losses =
@@ -166,9 +168,11 @@ private void topics() {
         report(Effect.IGNORED, COLLIDES, "not created: ", pairs, "use another name, or delete the old topic first");
     }
 
-    /** Brokers of new versions leave the default to the controllers, and the stack gives its internal topics the same one. */
-    private static String factor(KafkaOptions.Topic topic, Server server) {
-        String standard = server.setting(ConfigKey.OFFSETS_FACTOR);
+        /** Older manifests declare no default, and give their internal topics the same one. */
+    private static String factor(KafkaOptions.Topic topic, Declarations declared, Server server) {
+        String standard = declared.defaultFactor().isEmpty()
+                ? server.setting(ConfigKey.OFFSETS_FACTOR)
+                : declared.defaultFactor();
         return topic.factor() != null ? topic.factor().toString() : standard.isEmpty() ? "default" : standard;
     }
 
@@ -198,6 +202,10 @@ private void topics() {
     private void withoutJob(List<String> logins) {
         List<String> left = new ArrayList<>();
         logins.forEach(login -> left.add("the login " + login));
+        if (!before.customMinInSync().isEmpty()
+                && !before.customMinInSync().equals(broker.setting(ConfigKey.MIN_IN_SYNC))) {
+            left.add(TopicKeys.MIN_IN_SYNC + "=" + before.customMinInSync());
+        }
         before.quotas().forEach(quota -> left.add(quota.key() + " of " + quota.name()));
         report(
                 Effect.IGNORED,

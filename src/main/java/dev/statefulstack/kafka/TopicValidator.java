@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import java.util.List;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
@@ -12,7 +13,6 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -48,9 +48,14 @@ final class TopicValidator extends ChecksBase {
 
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9.,:*+_-]+");
 
-    private static final List<String> INTERNAL = List.of(KafkaState.LEDGER, "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
+    private static final List<String> INTERNAL = List.of(
+            KafkaState.LEDGER,
+            "__consumer_offsets",
+            "__transaction_state",
+            "__share_group_state",
+            "__cluster_metadata");
 
-/** A controller refuses a request that needs more metadata records. */
+    /** A controller refuses a request that needs more metadata records. */
     private static final int MAX_PARTITIONS = 10_000;
 
     private final @Nullable KafkaImage image;
@@ -64,8 +69,10 @@ final class TopicValidator extends ChecksBase {
 
     void run() {
         Setting<String> jdk = settings.options().setting(KafkaOptions.JDK_IMAGE);
-if (jdk != null && jdk.value() != null) { image(jdk, jdk.get()); }
-Map<String, String> byMetricName = new HashMap<>();
+        if (jdk != null && jdk.value() != null) {
+            image(jdk, jdk.get());
+        }
+        Map<String, String> byMetricName = new HashMap<>();
         for (Setting<KafkaOptions.Topic> setting : settings.options().given(KafkaOptions.TOPIC)) {
             String name = setting.get().name();
             name(setting, name, byMetricName.putIfAbsent(name.replace('.', '_'), name));
@@ -78,9 +85,17 @@ Map<String, String> byMetricName = new HashMap<>();
         settings.security().logins().forEach(login -> logins.add(login.name()));
         for (Setting<Login> setting : settings.loginSettings()) {
             for (Grant grant : setting.get().grants()) {
- if (grant.isOfGroup() || grant.isOfTransactions() || !NAME.matcher(grant.name()).matches()) { continue; }
- if (grant.isPrefix()) { checkPrefix(setting, grant, logins); } else { grant(setting, grant, logins); }
-}
+                if (grant.isOfGroup()
+                        || grant.isOfTransactions()
+                        || !NAME.matcher(grant.name()).matches()) {
+                    continue;
+                }
+                if (grant.isPrefix()) {
+                    checkPrefix(setting, grant, logins);
+                } else {
+                    grant(setting, grant, logins);
+                }
+            }
         }
     }
 
@@ -102,8 +117,6 @@ Map<String, String> byMetricName = new HashMap<>();
         }
     }
 
-    
-
     private void size(Setting<?> setting, KafkaOptions.Topic topic) {
         if (topic.partitions() < 1 || topic.partitions() >= MAX_PARTITIONS) {
             add(
@@ -112,12 +125,11 @@ Map<String, String> byMetricName = new HashMap<>();
                     "the topic has " + Counts.of(topic.partitions(), "partition"),
                     "use a number from 1 to " + (MAX_PARTITIONS - 1));
         }
-        int first = settings.replicas();
-        Integer more = settings.options().find(KafkaOptions.MORE_BROKERS);
-        int brokers = first + (more == null ? 0 : more);
-        int factor = topic.factor() == null ? Math.min(3, first) : topic.factor();
+        Replication defaults = Replication.of(settings);
+        int brokers = defaults.brokers();
+        int factor = topic.factor() == null ? defaults.factor() : topic.factor();
         String given = declared.config(topic.name()).getOrDefault(TopicKeys.MIN_IN_SYNC, "");
-        int inSync = Names.isDecimal(given, 9) ? Integer.parseInt(given) : first >= 3 ? 2 : 1;
+        int inSync = Names.isDecimal(given, 9) ? Integer.parseInt(given) : defaults.minInSync();
         if (topic.factor() != null && (factor < 1 || factor > brokers)) {
             add(
                     ILLEGAL,
@@ -167,19 +179,23 @@ Map<String, String> byMetricName = new HashMap<>();
     }
 
     private void checkPrefix(Setting<?> setting, Grant grant, Set<String> logins) {
- String prefix = grant.name();
- if (INTERNAL.stream().anyMatch(topic -> topic.startsWith(prefix))) {
-  add(ILLEGAL, setting, grant + " covers a reserved topic", "use a longer prefix");
- } else if (declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix)) && logins.stream().noneMatch(login -> login.startsWith(prefix) || prefix.startsWith(login + "."))) {
-  add(GRANT, setting, grant + " covers no declared topic, and none of a login", "correct the prefix, or declare a topic that starts with it");
- }
-}
+        String prefix = grant.name();
+        if (INTERNAL.stream().anyMatch(topic -> topic.startsWith(prefix))) {
+            add(ILLEGAL, setting, grant + " covers a reserved topic", "use a longer prefix");
+        } else if (declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix))
+                && logins.stream().noneMatch(login -> login.startsWith(prefix) || prefix.startsWith(login + "."))) {
+            add(
+                    GRANT,
+                    setting,
+                    grant + " covers no declared topic, and none of a login",
+                    "correct the prefix, or declare a topic that starts with it");
+        }
+    }
 
-/** The owner of a topic may create it, so an undeclared name of a login is suspect only if it resembles a declared topic. */
+    /** The owner of a topic may create it, so an undeclared name of a login is suspect only if it resembles a declared topic. */
     private void grant(Setting<?> setting, Grant grant, Set<String> logins) {
         String name = grant.name();
-        if (declared.topics().containsKey(name)
-                || logins.contains(name)) {
+        if (declared.topics().containsKey(name) || logins.contains(name)) {
             return;
         }
         if (name.equals(KafkaState.LEDGER)) {

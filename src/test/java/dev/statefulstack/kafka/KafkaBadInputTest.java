@@ -520,7 +520,7 @@ class KafkaBadInputTest {
                         "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"),
                 error(GOOD.config("node.id", "7"), "kafka-config-computed", "node.id", ".firstOrdinal(n)"),
                 error(GOOD.config("log.dirs", "/x"), "kafka-config-computed", ".storage(size)"),
-                error(GOOD.config("min.insync.replicas", "1"), "kafka-config-computed", ".replicas(n)"),
+                error(GOOD.config("min.insync.replicas", "1"), "kafka-config-computed", ".minInSyncReplicas(n)"),
                 error(GOOD.env("KAFKA_NODE_ID", "7"), "kafka-config-computed", "KAFKA_NODE_ID"),
                 error(GOOD.env("KAFKA_HEAP_OPTS", "-Xmx1g"), "kafka-config-computed", ".heap(size)"),
                 error(GOOD.env("CLUSTER_ID", "x"), "kafka-config-computed", ".clusterId(id)"),

@@ -31,7 +31,11 @@ class KafkaTopicsTest {
                 error(OPEN.topic("__consumer_offsets", 1), "kafka-topic-illegal", "reserved"),
                 error(OPEN.topic("a.b", 1).topic("a_b", 1), "kafka-topic-illegal", "collides with 'a.b'"),
                 error(ORDERS.jdkImage("my jdk"), "image-illegal", "'my jdk'"),
-error(OPEN.topic("orders", 0), "kafka-topic-illegal", "0 partitions"),
+                error(OPEN.defaultReplicationFactor(4), "kafka-replication-illegal", "3 brokers"),
+                error(OPEN.minInSyncReplicas(4), "kafka-replication-illegal", ".minInSyncReplicas(2)"),
+                error(OPEN.minInSyncReplicas(0), "kafka-replication-illegal", "is 0"),
+                warning(OPEN.defaultReplicationFactor(2), "kafka-write-has-one-copy", "is 1"),
+                error(OPEN.topic("orders", 0), "kafka-topic-illegal", "0 partitions"),
                 error(OPEN.topic("orders", 1, 4), "kafka-topic-illegal", "3 brokers"),
                 warning(OPEN.topic("orders", 1, 2), "kafka-topic-without-spare-replica", "is 2"),
                 error(ORDERS.topicConfig("order", "retention.ms", "1"), "kafka-topic-config-illegal", "\"orders\"?"),
@@ -52,13 +56,19 @@ error(OPEN.topic("orders", 0), "kafka-topic-illegal", "0 partitions"),
                         "\"shop.events\"?"),
                 error(secure.login("mailer", Grant.write("_statefulstack")), "kafka-topic-illegal", "reserved"),
                 error(secure.login("mailer", Grant.writePrefix("_")), "kafka-topic-illegal", "reserved"),
-error(secure.login("mailer", Grant.readPrefix("")), "login-illegal", "does not name"),
-error(secure.login("mailer", Grant.read("orders.*")), "login-illegal", "Grant.readPrefix"),
-error(secure.login("mailer", Grant.group("a b")), "login-illegal", "does not name"),
-warning(secure.login("mailer", Grant.readPrefix("ordres.")), "kafka-grant-topic-unknown", "covers no"),
-error(StatefulStack.etcd("db").namespace("shop").secure().login("a", Grant.writePrefix("b")), "login-illegal", "Grant.write(name)"),
-error(StatefulStack.rabbitmq("db").namespace("shop").secure().login("a", Grant.group("b")), "login-illegal", "only in Kafka"),
-error(OPEN.clientQuota("a b", "producer_byte_rate", "1"), "kafka-quota-illegal", "'a b'"),
+                error(secure.login("mailer", Grant.readPrefix("")), "login-illegal", "does not name"),
+                error(secure.login("mailer", Grant.read("orders.*")), "login-illegal", "Grant.readPrefix"),
+                error(secure.login("mailer", Grant.group("a b")), "login-illegal", "does not name"),
+                warning(secure.login("mailer", Grant.readPrefix("ordres.")), "kafka-grant-topic-unknown", "covers no"),
+                error(
+                        StatefulStack.etcd("db").namespace("shop").secure().login("a", Grant.writePrefix("b")),
+                        "login-illegal",
+                        "Grant.write(name)"),
+                error(
+                        StatefulStack.rabbitmq("db").namespace("shop").secure().login("a", Grant.group("b")),
+                        "login-illegal",
+                        "only in Kafka"),
+                error(OPEN.clientQuota("a b", "producer_byte_rate", "1"), "kafka-quota-illegal", "'a b'"),
                 error(OPEN.clientQuota("a", "produce", "1"), "kafka-quota-illegal", "producer_byte_rate"),
                 error(OPEN.clientQuota("a", "producer_byte_rate", "0"), "kafka-quota-illegal", "'0'"),
                 warning(
@@ -185,22 +195,57 @@ error(OPEN.clientQuota("a b", "producer_byte_rate", "1"), "kafka-quota-illegal",
                 .containsExactly("ignored: still in effect: producer_byte_rate of batch");
     }
 
-@Test void theJdkImageFollowsTheRegistryAndRestartsNoServer() {
- assertThat(Environment.only(ORDERS).registry("mirror.example.com").yaml()).contains("image: mirror.example.com/library/" + AdminProgram.JDK).doesNotContain("image: apache/");
- KafkaStack custom = ORDERS.jdkImage("registry.example.com/jdk:21");
- assertThat(custom.yaml()).contains("image: registry.example.com/jdk:21").doesNotContain(AdminProgram.JDK);
- assertThat(change(ORDERS, custom).has(List.of(Effect.ROLLS))).isFalse();
-}
+    @Test
+    void theJdkImageFollowsTheRegistryAndRestartsNoServer() {
+        assertThat(Environment.only(ORDERS).registry("mirror.example.com").yaml())
+                .contains("image: mirror.example.com/library/" + AdminProgram.JDK)
+                .doesNotContain("image: apache/");
+        KafkaStack custom = ORDERS.jdkImage("registry.example.com/jdk:21");
+        assertThat(custom.yaml()).contains("image: registry.example.com/jdk:21").doesNotContain(AdminProgram.JDK);
+        assertThat(change(ORDERS, custom).has(List.of(Effect.ROLLS))).isFalse();
+    }
 
-@Test void anApplicationKeepsItsGroup() {
- assertThat(withMailer()).containsPattern("CONSUMER_GROUP_?ID\\s+value: mailer\n");
- assertThat(withMailer(Grant.group("Legacy"))).containsPattern("CONSUMER_GROUP_?ID\\s+value: Legacy\n").contains("acl mailer LITERAL READ GROUP Legacy\n");
- assertThat(withMailer(Grant.groupPrefix("legacy-"))).doesNotContainPattern("GROUP_?ID");
- assertThat(withMailer(Grant.group("a"), Grant.group("b"))).doesNotContainPattern("GROUP_?ID");
- assertThat(withMailer(Grant.read("orders"), Grant.readPrefix("orders"))).isEqualTo(withMailer(Grant.readPrefix("orders"), Grant.read("orders")));
-}
+    @Test
+    void anApplicationKeepsItsGroup() {
+        assertThat(withMailer()).containsPattern("CONSUMER_GROUP_?ID\\s+value: mailer\n");
+        assertThat(withMailer(Grant.group("Legacy")))
+                .containsPattern("CONSUMER_GROUP_?ID\\s+value: Legacy\n")
+                .contains("acl mailer LITERAL READ GROUP Legacy\n");
+        assertThat(withMailer(Grant.groupPrefix("legacy-"))).doesNotContainPattern("GROUP_?ID");
+        assertThat(withMailer(Grant.group("a"), Grant.group("b"))).doesNotContainPattern("GROUP_?ID");
+        assertThat(withMailer(Grant.read("orders"), Grant.readPrefix("orders")))
+                .isEqualTo(withMailer(Grant.readPrefix("orders"), Grant.read("orders")));
+    }
 
-private static String withMailer(Grant... grants) {
- return Environment.only(ORDERS, StatefulStack.deployment("mailer").namespace("shop").image("example.com/mailer:1").springBoot().uses(ORDERS, grants)).secure().yaml();
-}
+    private static String withMailer(Grant... grants) {
+        return Environment.only(
+                        ORDERS,
+                        StatefulStack.deployment("mailer")
+                                .namespace("shop")
+                                .image("example.com/mailer:1")
+                                .springBoot()
+                                .uses(ORDERS, grants))
+                .secure()
+                .yaml();
+    }
+
+    @Test
+    void replicationDefaultsReachTheBrokersAndTheJob() {
+        KafkaStack strict = OPEN.replicas(5).defaultReplicationFactor(5).minInSyncReplicas(3);
+        assertThat(strict.yaml().replaceAll("\\s+value: |\"", ""))
+                .contains(
+                        "DEFAULT_REPLICATION_FACTOR5",
+                        "MIN_INSYNC_REPLICAS3",
+                        "OFFSETS_TOPIC_REPLICATION_FACTOR4",
+                        "min-in-sync 3 custom");
+        assertThat(Environment.only(strict).development().yaml()).doesNotContain("min-in-sync");
+        assertThat(OPEN.minInSyncReplicas(3).findings())
+                .anyMatch(finding -> finding.id().equals("kafka-min-isr-without-spare"));
+        assertThat(verdicts(OPEN.minInSyncReplicas(1), OPEN))
+                .contains("ignored: still in effect: min.insync.replicas=1");
+        assertThat(verdicts(
+                        ORDERS.defaultReplicationFactor(2),
+                        ORDERS.defaultReplicationFactor(2).topic("orders", 12, 2)))
+                .isEmpty();
+    }
 }

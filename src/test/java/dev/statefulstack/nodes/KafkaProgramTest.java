@@ -21,11 +21,17 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaProgramTest {
     private static final String OLDEST = "kafka-admin";
     private static final String NEWEST = "kafka-4.4";
-    private static final KafkaStack BASE = StatefulStack.kafka("kafka").namespace("shop").secure().login("orders");
+    private static final KafkaStack BASE =
+            StatefulStack.kafka("kafka").namespace("shop").secure().login("orders");
     private static final KafkaStack FIRST = BASE.login("mailer", Grant.read("orders"))
-            .topic("orders", 2, 1).topicConfig("orders", "cleanup.policy", "compact,delete").topicConfig("orders", "retention.ms", "1000")
-            .topic("archive", 1, 1).topicConfig("archive", "retention.ms", "-1").topic("wide", 3, 1)
-            .userQuota("orders", "producer_byte_rate", "1Mi").clientQuota("*", "request_percentage", "500");
+            .topic("orders", 2, 1)
+            .topicConfig("orders", "cleanup.policy", "compact,delete")
+            .topicConfig("orders", "retention.ms", "1000")
+            .topic("archive", 1, 1)
+            .topicConfig("archive", "retention.ms", "-1")
+            .topic("wide", 3, 1)
+            .userQuota("orders", "producer_byte_rate", "1Mi")
+            .clientQuota("*", "request_percentage", "500");
 
     @TempDir
     Path root;
@@ -40,41 +46,66 @@ class KafkaProgramTest {
         try (LocalKafka kafka = new LocalKafka(root)) {
             String at = kafka.plaintext;
             Client admin = kafka.client();
-            assertThat(run(kafka, OLDEST, FIRST, 0)).doesNotContain("SLF4J", "a b,c").contains("are as declared");
-            assertThat(admin.ask("settings", at, "orders")).isEqualTo("[cleanup.policy=compact,delete, partitions=2, retention.ms=1000]");
-            assertThat(admin.ask("quotas", at)).isEqualTo("[{client-id=null}{request_percentage=500.0}, {user=orders}{producer_byte_rate=1048576.0}]");
-            assertThat(admin.ask("acls", at)).contains("User:mailer READ TOPIC orders,", "User:orders ALL GROUP orders.*");
-            Client orders = kafka.client("security.protocol=SASL_PLAINTEXT", "sasl.mechanism=SCRAM-SHA-512",
-                "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=orders password=\"a b,c=[d]$\";");
+            assertThat(run(kafka, OLDEST, FIRST, 0))
+                    .doesNotContain("SLF4J", "a b,c")
+                    .contains("are as declared");
+            assertThat(admin.ask("settings", at, "orders"))
+                    .isEqualTo("[cleanup.policy=compact,delete, partitions=2, retention.ms=1000]");
+            assertThat(admin.ask("quotas", at))
+                    .isEqualTo(
+                            "[{client-id=null}{request_percentage=500.0}, {user=orders}{producer_byte_rate=1048576.0}]");
+            assertThat(admin.ask("acls", at))
+                    .contains("User:mailer READ TOPIC orders,", "User:orders ALL GROUP orders.*");
+            Client orders = kafka.client(
+                    "security.protocol=SASL_PLAINTEXT",
+                    "sasl.mechanism=SCRAM-SHA-512",
+                    "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=orders password=\"a b,c=[d]$\";");
             orders.insist("brokers", kafka.scram);
 
             admin.ask("meddle", at, "orders");
             String ledger = admin.ask("all", at, "_statefulstack");
-            assertThat(run(kafka, NEWEST, FIRST, 0).lines().filter(line -> !line.startsWith("progress: "))).containsExactly("topics, users, ACLs and quotas are as declared");
+            assertThat(run(kafka, NEWEST, FIRST, 0).lines().filter(line -> !line.startsWith("progress: ")))
+                    .containsExactly("topics, users, ACLs and quotas are as declared");
             assertThat(admin.ask("all", at, "_statefulstack")).isEqualTo(ledger);
 
             write("logins/orders/password", "changed");
             write("logins/orders/spare-username", "orders.2");
             write("logins/orders/spare-password", "spare");
-            KafkaStack second = BASE.topic("orders", 4, 3).topicConfig("orders", "retention.ms", "2000").topic("wide", 1)
-                .topic("bad", 1).topicConfig("bad", "no.such.key", "1").userQuota("orders", "consumer_byte_rate", "1Mi");
+            KafkaStack second = BASE.topic("orders", 4, 3)
+                    .topicConfig("orders", "retention.ms", "2000")
+                    .topic("wide", 1)
+                    .topic("bad", 1)
+                    .topicConfig("bad", "no.such.key", "1")
+                    .userQuota("orders", "consumer_byte_rate", "1Mi");
             for (String client : List.of(OLDEST, NEWEST)) {
                 run(kafka, client, second, 1);
-                assertThat(Files.readString(root.resolve("report"))).hasLineCount(4).contains(
-                    "error: Kafka rejected this change: created the topic bad: InvalidConfigurationException",
-                    "error: the topic orders has replication factor 1 instead of 3; fix: statefulstack rebalance {stack} --factor orders=3",
-                    "warning: the topic wide has 3 partitions instead of 1; fix: declare 3",
-                    "warning: the topic wide has replication factor 1 instead of the default 3");
+                assertThat(Files.readString(root.resolve("report")))
+                        .hasLineCount(4)
+                        .contains(
+                                "error: Kafka rejected this change: created the topic bad: InvalidConfigurationException",
+                                "error: the topic orders has replication factor 1 instead of 3; fix: statefulstack rebalance {stack} --factor orders=3",
+                                "warning: the topic wide has 3 partitions instead of 1; fix: declare 3",
+                                "warning: the topic wide has replication factor 1 instead of the default 3");
             }
-            assertThat(admin.ask("settings", at, "orders")).isEqualTo("[partitions=4, retention.ms=2000, segment.ms=600000]");
+            assertThat(admin.ask("settings", at, "orders"))
+                    .isEqualTo("[partitions=4, retention.ms=2000, segment.ms=600000]");
             assertThat(admin.ask("settings", at, "archive")).isEqualTo("[partitions=1, retention.ms=-1]");
             assertThat(admin.ask("users", at)).isEqualTo("[admin, manual, orders, orders.2]");
-            assertThat(admin.ask("acls", at)).contains("User:manual READ", "User:orders.2 ALL TOPIC orders.*").doesNotContain("mailer");
-            assertThat(admin.ask("quotas", at)).isEqualTo("[{user=orders.2}{consumer_byte_rate=1048576.0}, {user=orders}{consumer_byte_rate=1048576.0}]");
+            assertThat(admin.ask("acls", at))
+                    .contains("User:manual READ", "User:orders.2 ALL TOPIC orders.*")
+                    .doesNotContain("mailer");
+            assertThat(admin.ask("quotas", at))
+                    .isEqualTo(
+                            "[{user=orders.2}{consumer_byte_rate=1048576.0}, {user=orders}{consumer_byte_rate=1048576.0}]");
             assertThatThrownBy(() -> orders.ask("brokers", kafka.scram)).hasMessageContaining("Authentication failed");
 
+            assertThat(run(kafka, OLDEST, BASE.minInSyncReplicas(3), 0)).contains("set min.insync.replicas to 3");
+            assertThat(run(kafka, NEWEST, BASE, 0)).contains("set min.insync.replicas to 2");
+
             write("logins/orders/password", "changed\n");
-            assertThat(run(kafka, NEWEST, BASE, 1)).contains("without a line break").doesNotContain("changed");
+            assertThat(run(kafka, NEWEST, BASE, 1))
+                    .contains("without a line break")
+                    .doesNotContain("changed");
         }
     }
 
@@ -86,9 +117,18 @@ class KafkaProgramTest {
                 }
             }
         }
-        ProcessBuilder job = new ProcessBuilder("sh", root + "/desired-state/run.sh", kafka.module(client) + "/lib", "Reconcile", root.toString(), root + "/report");
-        job.environment().putAll(Map.of("CLIENT_CONFIG", "", "BOOTSTRAP_SERVERS", kafka.plaintext, "TMPDIR", root.toString()));
-        assertThat(LocalKafka.await(kafka.logged("job", job))).as(kafka.log("job")).isEqualTo(exitCode);
+        ProcessBuilder job = new ProcessBuilder(
+                "sh",
+                root + "/desired-state/run.sh",
+                kafka.module(client) + "/lib",
+                "Reconcile",
+                root.toString(),
+                root + "/report");
+        job.environment()
+                .putAll(Map.of("CLIENT_CONFIG", "", "BOOTSTRAP_SERVERS", kafka.plaintext, "TMPDIR", root.toString()));
+        assertThat(LocalKafka.await(kafka.logged("job", job)))
+                .as(kafka.log("job"))
+                .isEqualTo(exitCode);
         return kafka.log("job");
     }
 
