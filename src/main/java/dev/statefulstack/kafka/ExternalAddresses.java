@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import java.util.Objects;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -55,12 +56,32 @@ final class ExternalAddresses {
     /** The advertised listener. Kubernetes expands the node id and pod name, so one string serves all brokers. */
     String advertised(Identity brokers) {
         Member self = new Member(NODE_ID_REFERENCE, "$(" + Env.POD_NAME + ")", "");
-        Integer first = access.firstPort();
+        Integer first = firstPort(brokers);
         // Kubernetes cannot add numbers, so the port is a prefix followed by the node id.
         String ownPort = first == null
                 ? Integer.toString(publicPort())
                 : prefix(first, brokers.firstOrdinal()) + NODE_ID_REFERENCE;
         return LISTENER + "://" + host(access, self) + ":" + ownPort;
+    }
+
+    /** Returns the first node port of a StatefulSet; null without node ports. */
+    private @Nullable Integer firstPort(Identity brokers) {
+        Integer first = access.firstPort();
+        if (first == null
+                || settings.options().find(KafkaOptions.CONTROLLERS) != null
+                || brokers.firstOrdinal() == settings.firstOrdinal()
+                || settings.options().find(KafkaOptions.MORE_BROKERS) == null) {
+            return first;
+        }
+        return firstPortOfMoreBrokers(settings, first);
+    }
+
+    /** Returns the start of the second range. It does not depend on the number of those brokers, so scaling moves no port. */
+    static int firstPortOfMoreBrokers(Settings settings, int first) {
+        int near = first / 1000 * 1000 + KafkaPlanner.FIRST_BROKER;
+        boolean isFree = first + settings.replicas() <= near || first > near + 100;
+        int next = near + 1000 <= ExternalValidator.HIGHEST_NODE_PORT ? near + 1000 : near - 1000;
+        return Objects.requireNonNullElse(settings.options().find(KafkaOptions.MORE_NODE_PORT), isFree ? near : next);
     }
 
     private int publicPort() {
@@ -123,8 +144,8 @@ final class ExternalAddresses {
         List<ServicePlan> accesses = new ArrayList<>();
         Integer first = access.firstPort();
         accesses.add(access(brokers.get(0), bootstrapMember(settings.name()), null, first == null ? null : first - 1));
-        Integer next = first;
         for (Identity identity : brokers) {
+            Integer next = firstPort(identity);
             for (Member member : identity.members(settings.dns())) {
                 accesses.add(access(identity, member, member.name(), next));
                 next = next == null ? null : next + 1;

@@ -64,7 +64,7 @@ final class ExternalValidator extends ChecksBase {
             "statefulstack");
 
     private static final int LOWEST_NODE_PORT = 30000;
-    private static final int HIGHEST_NODE_PORT = 32767;
+    static final int HIGHEST_NODE_PORT = 32767;
 
     private final Setting<ExternalAccess> setting;
     private final ExternalAccess access;
@@ -223,6 +223,7 @@ final class ExternalValidator extends ChecksBase {
         // Other checks report invalid counts.
         if (firstId >= 0 && count > 0) {
             ports(first);
+            checkPortsOfMoreBrokers(first);
         }
     }
 
@@ -241,12 +242,7 @@ final class ExternalValidator extends ChecksBase {
                     PortRules.RANGE,
                     "the ports are " + ((long) first - 1) + " to " + last,
                     "use a first port from 2 to " + Port.HIGHEST + ", small enough that all ports are valid");
-        } else if (!dedicated && settings.options().setting(KafkaOptions.MORE_BROKERS) != null) {
-            add(
-                    DIGITS,
-                    "the node ids of .moreBrokers(n) start at " + KafkaPlanner.FIRST_BROKER
-                            + ", so the ports of all brokers would differ in length",
-                    "use load balancers");
+
         } else if (Long.toString(lastId).length() != digits.length()) {
             add(
                     DIGITS,
@@ -267,6 +263,26 @@ final class ExternalValidator extends ChecksBase {
                     "the ports are " + (first - 1) + " to " + last,
                     "use ports from " + LOWEST_NODE_PORT + " to " + HIGHEST_NODE_PORT
                             + ", or .allow(\"kafka-external-port-unusual\", reason) if your cluster has a different range");
+        }
+    }
+
+    private void checkPortsOfMoreBrokers(int firstOfOthers) {
+        Integer more = settings.options().find(KafkaOptions.MORE_BROKERS);
+        if (dedicated || more == null || more < 1) {
+            return;
+        }
+        Setting<?> given = settings.options().setting(KafkaOptions.MORE_NODE_PORT);
+        Setting<?> call = given == null ? setting : given;
+        int first = ExternalAddresses.firstPortOfMoreBrokers(settings, firstOfOthers);
+        long last = (long) first + more - 1;
+        String ports = "the node ports of .moreBrokers(n) are " + first + " to " + last;
+        String fix = "call .moreBrokersNodePort(port) with a free one of 30100, 31100 and 32100";
+        if (first % 1000 != KafkaPlanner.FIRST_BROKER || last > Port.HIGHEST) {
+            add(DIGITS, call, ports + ", but must be valid ports that end in the node ids, which start at 100", fix);
+        } else if (first < (long) firstOfOthers + count && last >= firstOfOthers - 1L) {
+            add(DIGITS, call, ports + ", which overlap those of the other brokers", fix);
+        } else if (first < LOWEST_NODE_PORT || last > HIGHEST_NODE_PORT) {
+            add(NODE_PORTS, call, ports, fix);
         }
     }
 

@@ -36,7 +36,8 @@ final class KafkaOptions {
             "external", "annotations", access -> access.annotations().keySet());
     static final Option<Integer> EXTERNAL_PORT = Option.of("externalPort");
     static final Option<Boolean> EXTERNAL_CERTIFICATES = Option.of("externalCertificateLogins");
-static final Option<Boolean> RACKS = Option.of("racksFromZones");
+    static final Option<Integer> MORE_NODE_PORT = Option.of("moreBrokersNodePort");
+    static final Option<Boolean> RACKS = Option.of("racksFromZones");
     // A class, because linking a lambda would load KafkaMetrics for stacks that have no metrics.
     static final Option<KafkaMetrics> METRICS = Option.holding("metrics", "settings", new Function<>() {
         @Override
@@ -60,9 +61,9 @@ static final Option<Boolean> RACKS = Option.of("racksFromZones");
     static final Option<MemberPasswords> MEMBER_PASSWORDS = Option.of("memberPasswords");
 
     static final Option<Integer> FACTOR = Option.of("defaultReplicationFactor");
-static final Option<Integer> MIN_IN_SYNC = Option.of("minInSyncReplicas");
-static final Option<String> JDK_IMAGE = Option.of("jdkImage");
-static final Option<Topic> TOPIC = Option.of("topic");
+    static final Option<Integer> MIN_IN_SYNC = Option.of("minInSyncReplicas");
+    static final Option<String> JDK_IMAGE = Option.of("jdkImage");
+    static final Option<Topic> TOPIC = Option.of("topic");
     static final Option<TopicConfig> TOPIC_CONFIG = Option.of("topicConfig");
     static final Option<Quota> QUOTA = Option.of("userQuota");
     static final Option<Quota> CLIENT_QUOTA = QUOTA.called("clientQuota");

@@ -269,6 +269,19 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     /**
+     * Sets the first node port of {@link #moreBrokers}, which must end in 100. Default: the one in the same thousand as the other
+     * brokers' ports, or in a neighboring thousand if they are in its way.
+     */
+    public KafkaStack moreBrokersNodePort(int firstPort) {
+        return set(KafkaOptions.MORE_NODE_PORT, firstPort);
+    }
+
+    /** Undoes {@link #moreBrokersNodePort}. */
+    public KafkaStack withoutMoreBrokersNodePort() {
+        return unset(KafkaOptions.MORE_NODE_PORT);
+    }
+
+    /**
      * Enables rack awareness, with each broker's availability zone as its {@code broker.rack}. Kafka spreads replicas
      * across zones, and consumers that set {@code client.rack} fetch from a replica in their zone. Needs Kubernetes 1.35
      * and the label {@code topology.kubernetes.io/zone} on Kubernetes nodes. Default: no racks.
@@ -301,12 +314,16 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
      * Exports the lag of consumer groups from the Deployment {@code <name>-lag}, with the metric names of kafka_exporter. With
      * {@code monitoring}, it also adds a panel and alerts. No broker restarts.
      */
-public KafkaStack consumerLag() { return record(KafkaOptions.CONSUMER_LAG, true); }
+    public KafkaStack consumerLag() {
+        return record(KafkaOptions.CONSUMER_LAG, true);
+    }
 
-/** Undoes {@link #consumerLag}. */
-public KafkaStack withoutConsumerLag() { return unset(KafkaOptions.CONSUMER_LAG); }
+    /** Undoes {@link #consumerLag}. */
+    public KafkaStack withoutConsumerLag() {
+        return unset(KafkaOptions.CONSUMER_LAG);
+    }
 
-/**
+    /**
      * Adds a plaintext client listener without authentication, or replaces the listener of that name. The client Service
      * exposes its port.
      *
@@ -493,37 +510,55 @@ public KafkaStack withoutConsumerLag() { return unset(KafkaOptions.CONSUMER_LAG)
      * Declares a login of a secure stack that authenticates with a client certificate instead of SCRAM. {@link #login} and {@code uses}
      * add its grants. The first one opens the listener {@code MTLS}, which restarts the brokers.
      */
-public KafkaStack certificateLogin(String name) { return addCertificateLogin(name, 1, name); }
+    public KafkaStack certificateLogin(String name) {
+        return addCertificateLogin(name, 1, name);
+    }
 
-/**
+    /**
      * Gives the login a new key and certificate, and revokes those of all other generations. The first generation is 1.
      *
      * @param generation only ever raise it; of several calls, the highest counts
      */
-public KafkaStack certificateLogin(String name, int generation) { return addCertificateLogin(name, generation, name, generation); }
+    public KafkaStack certificateLogin(String name, int generation) {
+        return addCertificateLogin(name, generation, name, generation);
+    }
 
-/** Undoes {@link #certificateLogin}. If another call declares the login, it gets a password. */
-public KafkaStack withoutCertificateLogin(String name) { return removeCertificateLogin(name); }
+    /** Undoes {@link #certificateLogin}. If another call declares the login, it gets a password. */
+    public KafkaStack withoutCertificateLogin(String name) {
+        return removeCertificateLogin(name);
+    }
 
-/** Makes the listener {@code EXTERNAL} accept the logins of {@link #certificateLogin}, instead of those with a password. */
-public KafkaStack externalCertificateLogins() { return record(KafkaOptions.EXTERNAL_CERTIFICATES, true); }
+    /** Makes the listener {@code EXTERNAL} accept the logins of {@link #certificateLogin}, instead of those with a password. */
+    public KafkaStack externalCertificateLogins() {
+        return record(KafkaOptions.EXTERNAL_CERTIFICATES, true);
+    }
 
-/** Undoes {@link #externalCertificateLogins}. */
-public KafkaStack withoutExternalCertificateLogins() { return unset(KafkaOptions.EXTERNAL_CERTIFICATES); }
+    /** Undoes {@link #externalCertificateLogins}. */
+    public KafkaStack withoutExternalCertificateLogins() {
+        return unset(KafkaOptions.EXTERNAL_CERTIFICATES);
+    }
 
-/** Sets the replication factor of new topics that have none of their own. Default: 3, or {@link #replicas} if that is lower. */
-public KafkaStack defaultReplicationFactor(int replicationFactor) { return set(KafkaOptions.FACTOR, replicationFactor); }
+    /** Sets the replication factor of new topics that have none of their own. Default: 3, or {@link #replicas} if that is lower. */
+    public KafkaStack defaultReplicationFactor(int replicationFactor) {
+        return set(KafkaOptions.FACTOR, replicationFactor);
+    }
 
-/** Undoes {@link #defaultReplicationFactor}. */
-public KafkaStack withoutDefaultReplicationFactor() { return unset(KafkaOptions.FACTOR); }
+    /** Undoes {@link #defaultReplicationFactor}. */
+    public KafkaStack withoutDefaultReplicationFactor() {
+        return unset(KafkaOptions.FACTOR);
+    }
 
-/** Sets {@code min.insync.replicas} for all topics that have none of their own. Default: 2, or 1 if the default factor is below 3. */
-public KafkaStack minInSyncReplicas(int count) { return set(KafkaOptions.MIN_IN_SYNC, count); }
+    /** Sets {@code min.insync.replicas} for all topics that have none of their own. Default: 2, or 1 if the default factor is below 3. */
+    public KafkaStack minInSyncReplicas(int count) {
+        return set(KafkaOptions.MIN_IN_SYNC, count);
+    }
 
-/** Undoes {@link #minInSyncReplicas}. */
-public KafkaStack withoutMinInSyncReplicas() { return unset(KafkaOptions.MIN_IN_SYNC); }
+    /** Undoes {@link #minInSyncReplicas}. */
+    public KafkaStack withoutMinInSyncReplicas() {
+        return unset(KafkaOptions.MIN_IN_SYNC);
+    }
 
-/**
+    /**
      * Declares a topic with the cluster's default replication factor, or replaces an earlier declaration. A Job creates it, and adds
      * partitions when their number grows. It never deletes a topic.
      */
@@ -581,12 +616,16 @@ public KafkaStack withoutMinInSyncReplicas() { return unset(KafkaOptions.MIN_IN_
      * It needs {@code sh}, and {@code java} and {@code javac} of version 17
      * to 21. Default: Eclipse Temurin 21.
      */
-public KafkaStack jdkImage(String image) { return set(KafkaOptions.JDK_IMAGE, image); }
+    public KafkaStack jdkImage(String image) {
+        return set(KafkaOptions.JDK_IMAGE, image);
+    }
 
-/** Undoes {@link #jdkImage}. */
-public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
+    /** Undoes {@link #jdkImage}. */
+    public KafkaStack withoutJdkImage() {
+        return unset(KafkaOptions.JDK_IMAGE);
+    }
 
-/**
+    /**
      * Limits a user on each broker, or replaces an earlier value.
      *
      * @param user a login or another user; {@code "*"} for each user without a quota of its own
@@ -715,9 +754,12 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
                 "declare topics and users in code, and mirror the records into a second cluster with MirrorMaker 2; .withoutBackup() silences this");
     }
 
-    @Override protected boolean hasPatternGrants() { return true; }
+    @Override
+    protected boolean hasPatternGrants() {
+        return true;
+    }
 
-@Override
+    @Override
     protected boolean grantsNameLogins() {
         return false;
     }
@@ -743,7 +785,9 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
                         KafkaOptions.CONTROLLER_NODES,
                         KafkaOptions.CONTROLLER_STORAGE_CLASS,
                         KafkaOptions.MORE_BROKERS,
-                        KafkaOptions.RACKS, KafkaOptions.FACTOR, KafkaOptions.MIN_IN_SYNC,
+                        KafkaOptions.RACKS,
+                        KafkaOptions.FACTOR,
+                        KafkaOptions.MIN_IN_SYNC,
                         KafkaOptions.HEAP)
                 .resetKeys(
                         KafkaOptions.CONFIG,
@@ -798,8 +842,10 @@ public KafkaStack withoutJdkImage() { return unset(KafkaOptions.JDK_IMAGE); }
                 KafkaValidator.class,
                 ConfigValidator.class,
                 SecurityValidator.class,
-                TopicValidator.class, CertificateLoginValidator.class,
-                QuotaValidator.class, ReplicationValidator.class,
+                TopicValidator.class,
+                CertificateLoginValidator.class,
+                QuotaValidator.class,
+                ReplicationValidator.class,
                 ExternalValidator.class,
                 MetricsValidator.class,
                 SizeRules.class);

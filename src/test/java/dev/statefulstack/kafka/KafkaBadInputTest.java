@@ -487,7 +487,15 @@ class KafkaBadInputTest {
                 error(GOOD.moreBrokers(-1), "kafka-more-brokers-out-of-range", "-1 more brokers"),
                 error(GOOD.moreBrokers(2).firstOrdinal(98), "kafka-more-brokers-out-of-range", "ids up to 100"),
                 error(
-                        GOOD.moreBrokers(2).external(ExternalAccess.nodePorts("kafka.example.com", 31100)),
+                        GOOD.moreBrokers(2)
+                                .external(ExternalAccess.nodePorts("kafka.example.com", 31100))
+                                .moreBrokersNodePort(31100),
+                        "kafka-external-port-digits",
+                        "overlap"),
+                error(
+                        GOOD.moreBrokers(2)
+                                .external(ExternalAccess.nodePorts("kafka.example.com", 31100))
+                                .moreBrokersNodePort(31200),
                         "kafka-external-port-digits",
                         "start at 100"),
                 error(

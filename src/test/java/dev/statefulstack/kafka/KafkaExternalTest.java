@@ -6,6 +6,10 @@ import static dev.statefulstack.Resources.ports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.statefulstack.Changes;
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.Change;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.InvalidStackException;
@@ -254,5 +258,26 @@ class KafkaExternalTest {
 
     private static Service service(AnyStack stack, String name) {
         return find(stack, Service.class, name);
+    }
+
+    @Test
+    void moreBrokersGetASecondRangeOfNodePorts() {
+        Map.of(31090, 31, 31100, 32, 32100, 31, 30500, 30).forEach((first, thousand) -> {
+            KafkaStack three = StatefulStack.kafka("kafka")
+                    .namespace("shop")
+                    .secure()
+                    .external(ExternalAccess.nodePorts("kafka.example.com", first));
+            String five = three.moreBrokers(2).yaml();
+            Change change = Changes.between(Snapshot.ofText("old", three.yaml()), Snapshot.ofText("new", five));
+
+            assertThat(five)
+                    .contains(
+                            "kafka.example.com:" + thousand + "$(KAFKA_NODE_ID)",
+                            "nodePort: " + thousand + "101",
+                            "nodePort: " + (first + 2));
+            assertThat(change.has(List.of(Effect.ROLLS, Effect.AT_RISK, Effect.REJECTED)))
+                    .as(change.text())
+                    .isFalse();
+        });
     }
 }
