@@ -9,6 +9,7 @@ kafka_tool() {
     # Plaintext has no CA, and a public issuer's is in the JVM's truststore.
     [ ! -s "$LOGIN_CA" ] || properties+=(ssl.truststore.type=PEM "ssl.truststore.location=$LOGIN_CA")
   fi
+  [ -z "${NODE_PROPERTIES-}" ] || properties+=("$NODE_PROPERTIES")
   [ -x "$program" ] || program=$(type -P "$name") || {
     echo "this image has no $name" >&2
     return 127

@@ -97,6 +97,21 @@ record BrokerTools(Console console, Server broker, String pod) {
                 Actions.concat(List.of("kafka-reassign-partitions"), List.of(options)));
     }
 
+    /** Adds a voter. The tool reads a node's files, and a dedicated controller cannot run it, so it gets a copy of them. */
+    void addController(String metaProperties, String id, String endpoint) {
+        String node = String.join(
+                "\n",
+                "node.id=" + id,
+                "process.roles=controller",
+                "metadata.log.dir=/tmp/new-voter",
+                "listeners=" + endpoint,
+                "controller.listener.names=" + endpoint.substring(0, endpoint.indexOf(':')));
+        run(
+                "mkdir -p /tmp/new-voter && cat >/tmp/new-voter/meta.properties && NODE_PROPERTIES=$3 \"$1\" \"$2\"",
+                List.of(metaProperties),
+                List.of("kafka-metadata-quorum", "add-controller", node));
+    }
+
     Topics topics() {
         Topics topics = new Topics(new ArrayList<>(), new TreeMap<>());
         long announced = 0;

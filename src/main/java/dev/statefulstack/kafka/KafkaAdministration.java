@@ -1,11 +1,11 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
-import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
@@ -14,19 +14,13 @@ import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The leader and the lag are those of the KRaft quorum, because each partition has its own. The tools run on brokers. */
 final class KafkaAdministration implements Administration {
-    /** A row of {@code describe --replication}: the node id, the end offset, the lag and the status. Only newer versions have a directory id. */
-    private static final Pattern ROW = Pattern.compile(
-            "(?m)^(\\d+)\\h+(?:\\S+\\h+)?(-?\\d{1,18})\\h+(\\d{1,18})\\h+-?\\d+\\h+-?\\d+\\h+(Leader|Follower|Observer)\\b");
 
     @Override
     public boolean isMember(Workload set) {
@@ -52,14 +46,11 @@ final class KafkaAdministration implements Administration {
 
     private static List<Role> roles(String answer, List<Workload> sets) {
         List<Role> roles = new ArrayList<>();
-        for (MatchResult row : ROW.matcher(answer).results().toList()) {
-            String name = row.group(4).toLowerCase(Locale.ROOT);
-            Role role = name.equals("leader")
-                    ? Role.leader(name)
-                    : Role.follower(name).behind(Long.parseLong(row.group(3)));
-            pod(row.group(1), sets)
-                    .ifPresent(pod ->
-                            roles.add(role.at(Long.parseLong(row.group(2))).about(pod)));
+        for (QuorumState.Row row : QuorumState.parse(answer).rows()) {
+            Role role = row.isLeader()
+                    ? Role.leader(row.status())
+                    : Role.follower(row.status()).behind(Math.max(0, row.lag()));
+            pod(row.id(), sets).ifPresent(pod -> roles.add(role.at(row.end()).about(pod)));
         }
         return roles;
     }
@@ -81,9 +72,12 @@ final class KafkaAdministration implements Administration {
         return Optional.empty();
     }
 
-    @Override public @Nullable ConsumerCheck consumers(Workload set, String pod) { return servesClients(set) ? ConsumerGroups.check(server(set), pod) : null; }
+    @Override
+    public @Nullable ConsumerCheck consumers(Workload set, String pod) {
+        return servesClients(set) ? ConsumerGroups.check(server(set), pod) : null;
+    }
 
-@Override
+    @Override
     public String lagUnit() {
         return "records";
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
@@ -13,7 +14,6 @@ import java.util.regex.Pattern;
 
 /** The queries of {@code doctor --ask-servers}. They run on brokers, because dedicated controllers have no listener for the tools. */
 final class KafkaHealth {
-    private static final long MAX_LAG_MILLIS = 10_000;
 
     /** Prints the stray directories that hold records. */
     private static final String FIND_STRAYS = "for d in ${%s//,/ }; do for f in \"$d\"/*-stray/*.log; do"
@@ -105,43 +105,27 @@ final class KafkaHealth {
         return facts;
     }
 
-    /** A row of {@code describe --replication}; a voter that never fetched has the time -1. */
-    private record Voter(String id, long lag, long caughtUp, boolean isLeader) {}
-
-    /** Source: apache/kafka tools/MetadataQuorumCommand.java. Only newer versions have the column DirectoryId, so it counts from the end. */
-    private static List<Voter> voters(String answer) {
-        List<Voter> voters = new ArrayList<>();
-        for (String line : answer.lines().map(String::strip).toList()) {
-            if (line.matches("\\d+\\s+(\\S+\\s+)?(-?\\d{1,18}\\s+){4}(Leader|Follower)")) {
-                String[] cells = line.split("\\s+", -1);
-                int last = cells.length - 1;
-                voters.add(new Voter(
-                        cells[0],
-                        Long.parseLong(cells[last - 3]),
-                        Long.parseLong(cells[last - 1]),
-                        cells[last].equals("Leader")));
-            }
-        }
-        return voters;
-    }
-
     private static List<Fact> laggingVoters(Server server, String answer) {
-        List<Voter> voters = voters(answer);
-        long now = voters.stream()
-                .filter(Voter::isLeader)
-                .mapToLong(Voter::caughtUp)
-                .max()
-                .orElse(0);
+        QuorumState quorum = QuorumState.parse(answer);
         List<Fact> facts = new ArrayList<>();
-        for (Voter voter : voters) {
-            if (voter.lag() > 0 && now - voter.caughtUp() >= MAX_LAG_MILLIS) {
-                String pod = pod(server, voter.id());
+        for (QuorumState.Row row : quorum.rows()) {
+            String pod = pod(server, row.id());
+            String about = pod.replaceFirst("-\\d+$", "").equals(server.set().name()) ? pod : Fact.CLUSTER;
+            if (row.isVoter() && quorum.lags(row)) {
                 // The message has no lag figures: they differ per broker, and one finding is enough.
-                String what = "voter " + voter.id() + (pod.isEmpty() ? "" : " (" + pod + ")")
-                        + " lags behind the leader of the KRaft quorum";
-                boolean isOfSet =
-                        pod.replaceFirst("-\\d+$", "").equals(server.set().name());
-                facts.add(Fact.degraded(what).about(isOfSet ? pod : Fact.CLUSTER));
+                facts.add(Fact.degraded("voter " + row.id() + (pod.isEmpty() ? "" : " (" + pod + ")")
+                                + " lags behind the leader of the KRaft quorum")
+                        .about(about));
+            } else if (!pod.isEmpty()
+                    && quorum.isDynamic()
+                    && quorum.voters().stream()
+                            .noneMatch(voter -> voter.id().equals(row.id()) && !quorum.lags(voter))) {
+                facts.add(Fact.degraded("controller " + row.id() + " (" + pod + ") only observes the KRaft quorum")
+                        .about(about)
+                        .why(
+                                "with kraft.version=1, a controller on a new volume has no vote. Restart no other controller until it has one")
+                        .destructive("run "
+                                + KubectlText.statefulstack(server.set().namespace(), "replace", pod, "--repair")));
             }
         }
         return facts;

@@ -75,6 +75,9 @@ final class KafkaRebuild implements Rebuild {
 
     @Override
     public void awaitData(Scene scene) {
+        if (isHeld(scene.member().set())) {
+            scene.console().await(new VoterSwap(scene)::advance);
+        }
         int id = id(scene.member());
         scene.console().await(() -> {
             long behind = tools(scene.console(), scene.peer()).topics().partitions().stream()

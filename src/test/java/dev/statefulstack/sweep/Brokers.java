@@ -66,6 +66,7 @@ final class Brokers {
                                 replicas.keySet(),
                                 name -> "\"broker\":%d \"partition\":\"%s\",\"size\":4000000000"
                                         .formatted(replicas.get(name).get(0), name));
+                    case "kafka-metadata-quorum" -> "1 AAAAAAAAAAAAAAAAAAAAAA 9 0 1 1 Leader";
                     case "kafka-configs" -> configs(words);
                     case "kafka-reassign-partitions" -> reassign(words, Store.JSON.readTree(input));
                     default -> throw new AssertionError(words);

@@ -1,0 +1,59 @@
+package dev.statefulstack.kafka;
+
+import java.util.Objects;
+import java.util.Locale;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The output of {@code kafka-metadata-quorum describe --replication}. Source: apache/kafka tools/MetadataQuorumCommand.java. */
+record QuorumState(List<Row> rows) {
+    /** The directory id of all voters in a static quorum. Older versions lack the column. */
+    private static final String NO_DIRECTORY = "AAAAAAAAAAAAAAAAAAAAAA";
+
+    private static final long MAX_LAG_MILLIS = 10_000;
+    private static final Pattern ROW = Pattern.compile(
+            "(?m)^\\h*(\\d+)\\h+(?:(\\S+)\\h+)?(-?\\d{1,18})\\h+(-?\\d{1,18})\\h+-?\\d+\\h+(-?\\d{1,18})\\h+(Leader|Follower|Observer)\\b");
+
+    /** A node. One that has never fetched has caught up at the time -1. */
+    record Row(String id, String directory, long end, long lag, long caughtUp, String status) {
+        boolean isLeader() {
+            return status.equals("leader");
+        }
+
+        boolean isVoter() {
+            return !status.equals("observer");
+        }
+    }
+
+    static QuorumState parse(String answer) {
+        return new QuorumState(ROW.matcher(answer)
+                .results()
+                .map(row -> new Row(
+                        row.group(1),
+                        Objects.requireNonNullElse(row.group(2), NO_DIRECTORY),
+                        Long.parseLong(row.group(3)),
+                        Long.parseLong(row.group(4)),
+                        Long.parseLong(row.group(5)),
+                        row.group(6).toLowerCase(Locale.ROOT)))
+                .toList());
+    }
+
+    List<Row> voters() {
+        return rows.stream().filter(Row::isVoter).toList();
+    }
+
+    /** Returns whether {@code kraft.version} is at least 1, so that a voter is identified by its volume's directory id too. */
+    boolean isDynamic() {
+        return voters().stream()
+                .anyMatch(row -> !row.isLeader() && !row.directory().equals(NO_DIRECTORY));
+    }
+
+    boolean lags(Row row) {
+        long now = rows.stream()
+                .filter(Row::isLeader)
+                .mapToLong(Row::caughtUp)
+                .max()
+                .orElse(0);
+        return row.lag() > 0 && now - row.caughtUp() >= MAX_LAG_MILLIS;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.statefulstack.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.text.yaml.YamlReader;
+import java.util.List;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.lang.reflect.Proxy;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VoterSwapTest {
+    private static final Workload SET =
+            YamlReader.read(
+                            "kafka",
+                            StatefulStack.kafka("kafka").namespace("shop").yaml())
+                    .documents()
+                    .stream()
+                    .map(each -> new Document(each.root(), "", "shop"))
+                    .filter(each -> each.kind().equals("StatefulSet"))
+                    .map(Workload::new)
+                    .findFirst()
+                    .orElseThrow();
+
+    /** A node is its id, a letter for its directory, + or - for whether it has caught up, and its status. kafka-2 has the directory n. */
+    @ParameterizedTest
+    @CsvSource({
+        "0A+Leader 1A+Follower 2A+Follower, true, ''",
+        "0a+Leader 1b+Follower 2c-Follower, false, ''",
+        "0a+Leader 1b+Follower 2c-Follower 2n-Observer, false, ''",
+        "0a+Leader 1b-Follower 2c-Follower 2n+Observer, false, ''",
+        "0a+Leader 1b+Follower 2c-Follower 2n+Observer, false, remove-controller --controller-id=2 --controller-directory-id=c{22}",
+        "0a+Leader 1b+Follower 2c-Observer 2n+Observer, false, (?s)add-controller node.id=2.*=CONTROLLER://kafka-2.kafka-headless.shop.*",
+        "0a+Leader 1b+Follower 2n+Follower 2c-Observer, true, ''"
+    })
+    void eachStateHasOneNextStep(String nodes, boolean isDone, String change) {
+        String table = Stream.of(nodes.split(" ", -1))
+                .map(node -> node.charAt(0) + " " + node.substring(1, 2).repeat(22)
+                        + (node.charAt(2) == '+' ? " 9 0 90000 90000 " : " 1 8 1 1 ") + node.substring(3))
+                .collect(Collectors.joining("\n"));
+        List<String> changes = new ArrayList<>();
+        Console console = (Console) Proxy.newProxyInstance(
+                Console.class.getClassLoader(), new Class<?>[] {Console.class}, (proxy, method, arguments) -> {
+                    List<String> words = ((Operation.Exec) arguments[0]).program();
+                    if (words.get(0).equals("sh")) {
+                        return "directory.id=" + "n".repeat(22);
+                    }
+                    if (!words.contains("describe")) {
+                        changes.addAll(words.subList(5, words.size()));
+                    }
+                    return table;
+                });
+        Rebuild.Scene scene = new Rebuild.Scene(
+                console, new Rebuild.Pod(SET, "kafka-2"), true, List.of(new Rebuild.Pod(SET, "kafka-0")));
+
+        assertThat(new VoterSwap(scene).advance().isEmpty()).isEqualTo(isDone);
+        assertThat(String.join(" ", changes)).matches(change);
+        assertThat(KafkaHealth.quorum(KafkaAdministration.server(SET), "kafka-0")
+                        .problem()
+                        .apply("NodeId \n" + table)
+                        .isEmpty())
+                .isEqualTo(isDone);
+    }
+}
