@@ -125,7 +125,7 @@ class KafkaNodesTest {
         return scenario.client(scram(scenario, name, scenario.secret("kafka-login-" + name, "password")));
     }
 
-    private static String[] scram(Scenario scenario, String user, String password) {
+    static String[] scram(Scenario scenario, String user, String password) {
         return new String[] {
             "kafka",
             "security.protocol=SASL_SSL",
@@ -324,25 +324,33 @@ class KafkaNodesTest {
     }
 
     /** A takeover from Bitnami's chart leaves the same kraft.version. */
-@Test @Tag("release")
-void aReplacedControllerOfADynamicQuorumVotes() throws IOException {
- String shell = "statefulstack shell kafka -n production -- ";
- String quorum = shell + "kafka-metadata-quorum.sh describe --replication";
- try (Scenario scenario = new Scenario("kafka")) {
-  start(scenario, THREE.yaml());
-  scenario.type(shell + "kafka-features.sh upgrade --feature kraft.version=1");
-  scenario.expecting(".*").stage("a controller loses its disk, and is replaced", () -> {
-   scenario.deleteDisk("kafka-2");
-   scenario.eventually("by itself, it only observes", () -> assertThat(scenario.type(quorum)).containsPattern("(?m)^2\\s.*Observer"));
-   scenario.type("statefulstack replace kafka-2 -n production --repair --yes");
-  });
-  // The others have a majority only with its vote.
-  scenario.expecting(".*").stage("another one is replaced", () -> scenario.type("statefulstack replace kafka-1 -n production --yes"));
-  assertThat(scenario.type(quorum).lines()).filteredOn(line -> line.contains("Follower")).hasSize(2);
- }
-}
+    @Test
+    @Tag("release")
+    void aReplacedControllerOfADynamicQuorumVotes() throws IOException {
+        String shell = "statefulstack shell kafka -n production -- ";
+        String quorum = shell + "kafka-metadata-quorum.sh describe --replication";
+        try (Scenario scenario = new Scenario("kafka")) {
+            start(scenario, THREE.yaml());
+            scenario.type(shell + "kafka-features.sh upgrade --feature kraft.version=1");
+            scenario.expecting(".*").stage("a controller loses its disk, and is replaced", () -> {
+                scenario.deleteDisk("kafka-2");
+                scenario.eventually(
+                        "by itself, it only observes",
+                        () -> assertThat(scenario.type(quorum)).containsPattern("(?m)^2\\s.*Observer"));
+                scenario.type("statefulstack replace kafka-2 -n production --repair --yes");
+            });
+            // The others have a majority only with its vote.
+            scenario.expecting(".*")
+                    .stage(
+                            "another one is replaced",
+                            () -> scenario.type("statefulstack replace kafka-1 -n production --yes"));
+            assertThat(scenario.type(quorum).lines())
+                    .filteredOn(line -> line.contains("Follower"))
+                    .hasSize(2);
+        }
+    }
 
-/** The quorum fences broker 0 first, so the last known leader of each partition is one that has lost its disk. */
+    /** The quorum fences broker 0 first, so the last known leader of each partition is one that has lost its disk. */
     private static void theFirstNodeSurvives(Scenario scenario) {
         scenario.expecting(".*")
                 .stage(

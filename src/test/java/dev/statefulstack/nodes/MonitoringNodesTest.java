@@ -119,11 +119,17 @@ class MonitoringNodesTest {
     @Tag("release")
     void kafka() throws IOException {
         try (MonitoringRun run = new MonitoringRun("kafka")) {
-            run.start(StatefulStack.kafka("db"));
+            run.start(StatefulStack.kafka("db").consumerLag());
             Client client = run.scenario.client("kafka");
             client.insist("create", "db:9092", "orders");
-            client.insist("write", "db:9092", "orders", "10");
+            client.insist("write", "db:9092", "orders", "60");
+            client.insist("consume", "db:9092", "orders", "slow", "1");
             run.everyQueryHasData();
+            run.fires("ConsumerGroupStuck");
+            client.insist("truncate", "db:9092", "orders", "5");
+            run.fires("ConsumerOffsetsExpired");
+            run.in("db-0", "/opt/kafka/bin/kafka-consumer-groups.sh --bootstrap-server db:9092 --delete --group slow");
+            run.isSilent();
             run.anUpdateIsSilent("db");
 
             String create = "/opt/kafka/bin/kafka-topics.sh --bootstrap-server db:9092 --create --topic ";
