@@ -102,18 +102,18 @@ final class Declared {
 
     /** Kafka cannot compare a password, so the ledger has a hash of it, keyed with the members' private key. */
     private void addUser(String user, Path file) throws IOException, GeneralSecurityException, BadSecret {
-        String password = read(file);
-        if (password.isEmpty()) {
+        String value = read(file);
+        if (value.isEmpty()) {
             throw new BadSecret("this Job has no password for the user " + user + "; a newer Job creates it");
         }
-        if (!password.matches("[ -~]+")) {
+        if (!value.matches("[ -~]+")) {
             throw new BadSecret(
                     "the password of the user " + user + " must be printable ASCII, without a line break at its end; change its Secret");
         }
-        String keyed = user + "\n" + password + read(root.resolve("members-tls/tls.key"));
+        String keyed = user + "\n" + value + read(root.resolve("members-tls/tls.key"));
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(keyed.getBytes(StandardCharsets.ISO_8859_1));
         items.put(Ledger.item("user", user), "");
-        items.put(Ledger.item("password", user, HexFormat.of().formatHex(hash, 0, 16)), password);
+        items.put(Ledger.item("password", user, HexFormat.of().formatHex(hash, 0, 16)), value);
     }
 
     private static String read(Path file) throws IOException {

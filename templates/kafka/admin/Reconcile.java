@@ -43,17 +43,17 @@ final class Reconcile {
         NavigableSet<String> obsolete = new TreeSet<>(ledger.items());
         obsolete.removeAll(wanted);
         Users users = new Users(admin, report);
-        Map<String, String> passwords = new TreeMap<>();
+        Map<String, String> outdated = new TreeMap<>();
         for (String item : Ledger.ofKind("password", wanted)) {
             if (!ledger.items().contains(item) || !users.exists(item)) {
-                passwords.put(item, declared.items.get(item));
+                outdated.put(item, declared.items.get(item));
             }
         }
         // While a password changes, the ledger has neither hash.
         Set<String> items = new TreeSet<>(wanted);
         items.addAll(obsolete);
         Ledger.ofKind("password", obsolete).forEach(items::remove);
-        items.removeAll(passwords.keySet());
+        items.removeAll(outdated.keySet());
         if (!ledger.write(items, report)) {
             return;
         }
@@ -69,10 +69,10 @@ final class Reconcile {
         if (declared.hasAuthorizer) {
             acls.add(wanted);
         }
-        users.setPasswords(passwords);
+        users.setPasswords(outdated);
 
         obsolete.stream().filter(item -> !report.rejected.contains(item)).forEach(items::remove);
-        passwords.keySet().stream().filter(item -> !report.rejected.contains(item)).forEach(items::add);
+        outdated.keySet().stream().filter(item -> !report.rejected.contains(item)).forEach(items::add);
         ledger.write(items, report);
     }
 }

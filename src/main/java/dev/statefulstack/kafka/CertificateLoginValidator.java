@@ -1,9 +1,9 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.plan.Login;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.Login;
+import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 

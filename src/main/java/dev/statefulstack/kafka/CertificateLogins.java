@@ -1,17 +1,17 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Login;
+import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ClientNeeds;
-import java.util.List;
+import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Port;
-import java.util.Set;
-import java.util.Map;
-import java.util.TreeMap;
 import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.stack.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The logins that authenticate with a client certificate. Their listeners trust a CA that signs nothing else, and map every subject to

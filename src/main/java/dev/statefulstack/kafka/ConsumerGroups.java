@@ -1,12 +1,12 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.internal.model.health.ConsumerCheck;
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
-import java.util.List;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the lag of consumer groups with {@code kafka-consumer-groups}. */
 final class ConsumerGroups {

@@ -1,11 +1,11 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;

@@ -3,10 +3,10 @@ package dev.statefulstack.kafka;
 import static dev.statefulstack.plan.Framework.QUARKUS;
 import static dev.statefulstack.plan.Framework.SPRING_BOOT;
 
-import dev.statefulstack.plan.Grant;
-import java.util.List;
 import dev.statefulstack.plan.Connection;
+import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.Settings;
+import java.util.List;
 
 /**
  * What an application gets from Kafka. Sources: Spring Boot 4.2.1 KafkaProperties; Quarkus 3.33.2 KafkaRuntimeConfigProducer. Quarkus

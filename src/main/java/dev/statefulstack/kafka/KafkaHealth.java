@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -123,8 +123,8 @@ final class KafkaHealth {
                 facts.add(Fact.degraded("controller " + row.id() + " (" + pod + ") only observes the KRaft quorum")
                         .about(about)
                         .why(
-                                "with kraft.version=1, a controller on a new volume has no vote. Restart no other controller until it has one")
-                        .destructive("run "
+                                "with kraft.version=1, a controller on a new volume has no vote. Restart no other controller until kafka-metadata-quorum.sh has swapped its voter")
+                        .destructive("{copy} has the data, so run "
                                 + KubectlText.statefulstack(server.set().namespace(), "replace", pod, "--repair")));
             }
         }

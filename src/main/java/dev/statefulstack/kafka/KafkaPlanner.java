@@ -1,6 +1,5 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ConfigData;
@@ -10,6 +9,7 @@ import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Lifecycle;
+import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;

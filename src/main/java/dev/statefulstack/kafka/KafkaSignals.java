@@ -1,12 +1,12 @@
 package dev.statefulstack.kafka;
 
-import java.util.ArrayList;
-import dev.statefulstack.stack.Settings;
 import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Alerts and panels, with the names of templates/kafka/metrics.yaml. Source: Kafka documentation, Operations: Monitoring. */

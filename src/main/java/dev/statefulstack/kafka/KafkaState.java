@@ -1,11 +1,11 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Storage;
-import java.util.ArrayList;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Security;
+import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

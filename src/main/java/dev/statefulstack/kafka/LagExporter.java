@@ -1,23 +1,23 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.plan.Container;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Monitor;
-import java.util.LinkedHashMap;
-import java.util.List;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Resources;
-import java.util.StringJoiner;
-import java.util.Map;
-import dev.statefulstack.plan.Task;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.ConfigData;
-import java.util.Objects;
-import dev.statefulstack.plan.Storage;
-import java.util.ArrayList;
 import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Container;
 import dev.statefulstack.plan.Security;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.plan.Task;
 import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
 
 /** The Deployment of {@code consumerLag}. It runs the {@link AdminProgram} as a client, so it has no credentials of a member. */
 final class LagExporter {

@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
-import java.util.Objects;
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** The output of {@code kafka-metadata-quorum describe --replication}. Source: apache/kafka tools/MetadataQuorumCommand.java. */

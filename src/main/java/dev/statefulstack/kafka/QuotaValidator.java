@@ -1,6 +1,5 @@
 package dev.statefulstack.kafka;
 
-import java.util.TreeSet;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -10,6 +9,7 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Validates the quotas of users and client ids. */

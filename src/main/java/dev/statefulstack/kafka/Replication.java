@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import java.util.Objects;
 import dev.statefulstack.stack.Settings;
+import java.util.Objects;
 
 /**
  * The defaults for topics. Without options, three or more brokers get replication factor 3 and {@code min.insync.replicas} 2, so writes

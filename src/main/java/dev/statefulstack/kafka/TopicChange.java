@@ -1,6 +1,5 @@
 package dev.statefulstack.kafka;
 
-import java.util.TreeMap;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Spot;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Plans a change of the declared topics and quotas, which it reads from the ConfigMap of {@link KafkaState}. */

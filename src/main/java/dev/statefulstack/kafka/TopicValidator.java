@@ -1,6 +1,5 @@
 package dev.statefulstack.kafka;
 
-import java.util.List;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
@@ -13,6 +12,7 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

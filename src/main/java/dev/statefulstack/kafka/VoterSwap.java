@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import java.util.List;
 import dev.statefulstack.internal.model.health.Rebuild;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**

@@ -1,9 +1,9 @@
 package dev.statefulstack.plan;
 
-import org.jspecify.annotations.Nullable;
 import dev.statefulstack.annotation.Internal;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A declared user. It owns the data that bears its name.

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.Change;
-import dev.statefulstack.StatefulStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.InvalidStackException;
 import io.fabric8.kubernetes.api.model.HasMetadata;

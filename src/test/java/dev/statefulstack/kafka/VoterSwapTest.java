@@ -2,18 +2,18 @@ package dev.statefulstack.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.stream.Stream;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.text.yaml.YamlReader;
-import java.util.List;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.yaml.YamlReader;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -3,15 +3,15 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.statefulstack.kafka.KafkaStack;
-import java.util.List;
-import dev.statefulstack.kafka.ExternalAccess;
-import java.io.IOException;
-import java.util.stream.Stream;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.kafka.ExternalAccess;
+import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

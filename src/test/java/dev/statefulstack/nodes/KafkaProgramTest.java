@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.kube.Await;
 import dev.statefulstack.plan.Grant;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,10 +59,7 @@ class KafkaProgramTest {
                             "[{client-id=null}{request_percentage=500.0}, {user=orders}{producer_byte_rate=1048576.0}]");
             assertThat(admin.ask("acls", at))
                     .contains("User:mailer READ TOPIC orders,", "User:orders ALL GROUP orders.*");
-            Client orders = kafka.client(
-                    "security.protocol=SASL_PLAINTEXT",
-                    "sasl.mechanism=SCRAM-SHA-512",
-                    "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=orders password=\"a b,c=[d]$\";");
+            Client orders = kafka.client(scram("orders", "a b,c=[d]$"));
             orders.insist("brokers", kafka.scram);
 
             admin.ask("meddle", at, "orders");
@@ -102,6 +102,8 @@ class KafkaProgramTest {
             assertThat(run(kafka, OLDEST, BASE.minInSyncReplicas(3), 0)).contains("set min.insync.replicas to 3");
             assertThat(run(kafka, NEWEST, BASE, 0)).contains("set min.insync.replicas to 2");
 
+            grantsAndLag(kafka, admin);
+
             write("logins/orders/password", "changed\n");
             assertThat(run(kafka, NEWEST, BASE, 1))
                     .contains("without a line break")
@@ -109,11 +111,63 @@ class KafkaProgramTest {
         }
     }
 
+    private void grantsAndLag(LocalKafka kafka, Client admin) throws Exception {
+        String at = kafka.plaintext;
+        write("monitoring/password", "watcher");
+        KafkaStack stack = BASE.topic("mail-in", 1, 1)
+                .consumerLag()
+                .certificateLogin("billing", 2)
+                .login("orders", Grant.readPrefix("mail-"), Grant.group("legacy"), Grant.transactionalId("tx"));
+        run(kafka, NEWEST, stack, 0);
+        assertThat(admin.ask("acls", at))
+                .contains("User:_certificate.billing.2 ALL TOPIC billing.*", "User:orders WRITE TRANSACTIONAL_ID tx");
+        admin.ask("write", at, "mail-in", "5");
+        admin.insist("consume", at, "mail-in", "legacy", "1");
+        Client orders = kafka.client(scram("orders", "changed"));
+        assertThat(orders.ask("consume", kafka.scram, "mail-in", "legacy", "1")).isEqualTo("[1]");
+        assertThatThrownBy(() -> orders.ask("consume", kafka.scram, "mail-in", "other", "1"))
+                .hasMessageContaining("GroupAuthorization");
+        assertThatThrownBy(() -> orders.ask("all", kafka.scram, "archive")).hasMessageContaining("TopicAuthorization");
+
+        for (String client : List.of(OLDEST, NEWEST)) {
+            URI metrics = URI.create("http://" + LocalKafka.freeAddress() + "/metrics");
+            ProcessBuilder exporter = new ProcessBuilder("sh", root + "/lag/run.sh", kafka.module(client) + "/lib");
+            exporter.command().addAll(List.of("LagServer", Integer.toString(metrics.getPort())));
+            exporter.environment().put("CLIENT_CONFIG", String.join("\n", scram("monitoring", "watcher")));
+            exporter.environment().putAll(Map.of("BOOTSTRAP_SERVERS", kafka.scram, "TMPDIR", root + "/lag"));
+            Process process = kafka.logged("exporter", exporter);
+            assertThat(Await.success("the metrics", Await.LONG, Scenario.PAUSE, () -> scrape(metrics)))
+                    .contains(
+                            "kafka_consumergroup_lag{consumergroup=\"legacy\",partition=\"0\",topic=\"mail-in\"} 3\n",
+                            "kafka_consumergroup_members{consumergroup=\"legacy\"} 0\n",
+                            "kafka_topic_partition_oldest_offset{partition=\"0\",topic=\"mail-in\"} 0\n");
+            process.destroy();
+        }
+    }
+
+    private static String scrape(URI address) {
+        try (var body = address.toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static String[] scram(String user, String password) {
+        return new String[] {
+            "security.protocol=SASL_PLAINTEXT",
+            "sasl.mechanism=SCRAM-SHA-512",
+            "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=" + user
+                    + " password=\"" + password + "\";"
+        };
+    }
+
     private String run(LocalKafka kafka, String client, KafkaStack stack, int exitCode) throws Exception {
         for (Object resource : stack.resources()) {
-            if (resource instanceof ConfigMap map && map.getMetadata().getName().equals("kafka-reconcile")) {
+            if (resource instanceof ConfigMap map && map.getMetadata().getName().matches("kafka-(reconcile|lag.*)")) {
+                String folder = map.getData().containsKey("declared") ? "desired-state/" : "lag/";
                 for (Map.Entry<String, String> file : map.getData().entrySet()) {
-                    write("desired-state/" + file.getKey(), file.getValue());
+                    write(folder + file.getKey(), file.getValue());
                 }
             }
         }

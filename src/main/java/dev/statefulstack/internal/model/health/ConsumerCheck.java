@@ -1,9 +1,10 @@
 package dev.statefulstack.internal.model.health;
 
 import dev.statefulstack.annotation.Internal;
-import java.util.function.Function;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A read-only command that shows how far the consumers of a whole stack are behind.
  *

@@ -1,17 +1,18 @@
 package dev.statefulstack.internal.ops.daily;
 
-import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.text.redact.Redactor;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
-import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ConsumerCheck;
-import dev.statefulstack.internal.ops.live.LiveStack;
-import java.util.ArrayList;
-import java.util.Objects;
 import dev.statefulstack.internal.ops.live.Answers;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.yaml.Json;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The consumer groups of a stack, those that are furthest behind first. They belong to applications, so they do not affect its health.
  *
