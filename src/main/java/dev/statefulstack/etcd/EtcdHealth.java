@@ -100,8 +100,8 @@ final class EtcdHealth {
                                 List.of("etcdctl", "endpoint", "hashkv", "--cluster", "--write-out=json"),
                                 "\"HashKV\"",
                                 EtcdHealth::hashes)
-                        // A large database takes longer than etcdctl waits.
-                        .unlessToolFails());
+                        // It needs all members, and a large database takes longer than etcdctl waits.
+.optional());
             }
         }
         return questions;

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param facts what a response proves
  * @param typed a short command that shows a person the same; empty if there is none
  * @param isSlow whether the program starts a JVM or an Erlang VM, which takes seconds
+ * @param isOptional whether {@code apply} continues after an error that {@link #unless} accepts
  */
 @Internal
 public record HealthCheck(
@@ -25,7 +26,7 @@ public record HealthCheck(
         Pattern answer,
         Function<String, List<Fact>> facts,
         List<String> typed,
-        boolean isSlow) {
+        boolean isSlow, boolean isOptional) {
     /** The messages of runc and crun, and those of shells, env and timeout. */
     private static final String NO_TOOL = "executable file (`.*` )?not found|exec: .*: no such file or directory"
             + "|(?m)^(\\S*sh|env|timeout): .*(not found|No such file or directory)$";
@@ -48,25 +49,26 @@ public record HealthCheck(
                     String what = problem.apply(text);
                     return what.isEmpty() ? List.of() : List.of(Fact.degraded(what));
                 },
-                List.of(),
-                false);
+                List.of(), false, false);
     }
 
     /** For answers that prove any number of facts. */
     public static HealthCheck of(
             String container, List<String> program, String answer, Function<String, List<Fact>> facts) {
-        return new HealthCheck(container, program, Pattern.compile(answer), facts, List.of(), false);
+        return new HealthCheck(container, program, Pattern.compile(answer), facts, List.of(), false, false);
     }
 
     /** Sets what {@code doctor} suggests in place of a program that is a whole script. */
     public HealthCheck typedAs(String... command) {
-        return new HealthCheck(container, program, answer, facts, List.of(command), isSlow);
+        return new HealthCheck(container, program, answer, facts, List.of(command), isSlow, isOptional);
     }
 
     /** Marks a program that {@linkplain #isSlow takes seconds to start}. */
     public HealthCheck slow() {
-        return new HealthCheck(container, program, answer, facts, typed, true);
-    }
+        return new HealthCheck(container, program, answer, facts, typed, true, isOptional); }
+
+/** Marks a check that only adds to the others, and whose program may fail in a healthy member. */
+public HealthCheck optional() { return new HealthCheck(container, program, answer, facts, typed, isSlow, true).unlessToolFails(); }
 
     /** Whether an error says that the image lacks the program. */
     public static boolean isMissingTool(String error) {
@@ -83,8 +85,7 @@ public record HealthCheck(
                 program,
                 Pattern.compile("(?:" + answer.pattern() + ")|(?:" + error + ")"),
                 text -> answer.matcher(text).find() ? facts.apply(text) : List.of(Fact.unchecked()),
-                typed,
-                isSlow);
+                typed, isSlow, isOptional);
     }
 
     /** The same for an image without the program. */

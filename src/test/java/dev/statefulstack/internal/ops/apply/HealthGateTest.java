@@ -65,7 +65,8 @@ class HealthGateTest {
                 .answers("statefulset/etcd", ok(set(old, pods)))
                 .answers("pod/etcd", ok(pods("etcd", pods)))
                 .answers("endpoint status", ok("[{\"Status\": {\"leader\": 1}}]"))
-                .answers("hashkv", ok("[{\"HashKV\": {}}]"))
+                // As with a large database, or while a member is replaced.
+.answers("hashkv", error("Error: context deadline exceeded\ncommand terminated with exit code 1"))
                 .answers(" exec ", ok("is healthy"));
 
         String message = blockage(plan, step, cluster, isRepair);
