@@ -674,7 +674,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Prelease deploy: all that Maven Central asks for. -->
+      <!-- src/release/bundle.sh: all that Maven Central asks for. -->
       <id>release</id>
       <properties>
         <versions.skip>false</versions.skip>

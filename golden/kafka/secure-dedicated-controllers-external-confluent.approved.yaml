@@ -335,6 +335,684 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/secure: "true"
 data:
+  Acls.java: |
+    import java.util.*;
+    import org.apache.kafka.clients.admin.Admin;
+    import org.apache.kafka.common.acl.*;
+    import org.apache.kafka.common.resource.*;
+
+    /** Adds and removes the ACLs among the ledger's items. */
+    record Acls(Admin admin, Report report) {
+        void add(Set<String> items) throws Exception {
+            Set<AclBinding> actual = new HashSet<>(admin.describeAcls(AclBindingFilter.ANY).values().get());
+            for (var batch : Clients.batches(Ledger.ofKind("acl", items).stream().filter(item -> !actual.contains(binding(item))).toList())) {
+                var results = admin.createAcls(batch.stream().map(Acls::binding).toList()).values();
+                for (String item : batch) {
+                    report.await("added " + describe(item), results.get(binding(item)), List.of(item));
+                }
+            }
+        }
+
+        /** Asks the controller even for an ACL that no broker lists, because a broker may lag. */
+        void remove(Set<String> items) throws Exception {
+            for (var batch : Clients.batches(Ledger.ofKind("acl", items))) {
+                var result = admin.deleteAcls(batch.stream().map(item -> binding(item).toFilter()).toList()).all();
+                for (String item : batch) {
+                    report.await("removed " + describe(item), result, List.of(item));
+                }
+            }
+        }
+
+        private static AclBinding binding(String item) {
+            String[] fields = Ledger.fields(item);
+            return new AclBinding(
+                    new ResourcePattern(ResourceType.valueOf(fields[4]), fields[5], PatternType.valueOf(fields[2])),
+                    new AccessControlEntry("User:" + fields[1], "*", AclOperation.valueOf(fields[3]), AclPermissionType.ALLOW));
+        }
+
+        private static String describe(String item) {
+            String[] fields = Ledger.fields(item);
+            return "the ACL of " + fields[1] + ": " + fields[3] + " on " + fields[4] + " " + fields[5] + (fields[2].equals("PREFIXED") ? "*" : "");
+        }
+    }
+  Clients.java: |
+    import java.io.*;
+    import java.util.*;
+    import java.util.function.ToIntFunction;
+
+    /** What all users of Kafka's clients share. */
+    final class Clients {
+        private Clients() {}
+
+        /** Returns the configuration in the variables CLIENT_CONFIG and BOOTSTRAP_SERVERS. */
+        static Properties config() throws IOException {
+            Properties config = new Properties();
+            config.load(new StringReader(System.getenv("CLIENT_CONFIG")));
+            config.put("bootstrap.servers", System.getenv("BOOTSTRAP_SERVERS"));
+            config.put("enable.metrics.push", "false");
+            return config;
+        }
+
+        /** Hides SLF4J's notice that it has no logger. Failures arrive as exceptions. */
+        static void silenceLogging() {
+            PrintStream err = System.err;
+            System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+            try {
+                org.slf4j.LoggerFactory.getILoggerFactory();
+            } finally {
+                System.setErr(err);
+            }
+        }
+
+        /** Returns the root cause in one line. */
+        static String reason(Throwable failure) {
+            if (failure.getCause() != null) {
+                return reason(failure.getCause());
+            }
+            String text = (failure.getClass().getSimpleName() + ": " + failure.getMessage()).replaceAll("\\s+", " ");
+            return text.substring(0, Math.min(400, text.length()));
+        }
+
+        /** Splits items into requests of a limited weight. A heavier item gets a request of its own. */
+        static <T> List<List<T>> batches(Collection<T> items, int limit, ToIntFunction<T> weight) {
+            List<List<T>> batches = new ArrayList<>();
+            int sum = 0;
+            for (T item : items) {
+                sum += weight.applyAsInt(item);
+                if (batches.isEmpty() || sum > limit) {
+                    batches.add(new ArrayList<>());
+                    sum = weight.applyAsInt(item);
+                }
+                batches.get(batches.size() - 1).add(item);
+            }
+            return batches;
+        }
+
+        static <T> List<List<T>> batches(Collection<T> items) {
+            return batches(items, 500, item -> 1);
+        }
+    }
+  Declared.java: |
+    import java.io.IOException;
+    import java.nio.charset.StandardCharsets;
+    import java.nio.file.*;
+    import java.security.*;
+    import java.util.*;
+
+    /** What the files "declared" and "logins" and the mounted Secrets ask for. */
+    final class Declared {
+        record Topic(String name, int partitions, Optional<Short> factor) {}
+
+        /** A Secret is unusable, so waiting does not help. */
+        static final class BadSecret extends Exception {
+            private static final long serialVersionUID = 1;
+
+            BadSecret(String message) {
+                super(message);
+            }
+        }
+
+        final List<Topic> topics = new ArrayList<>();
+
+        /** The items of the {@link Ledger}, each with its value or password. */
+        final NavigableMap<String, String> items = new TreeMap<>();
+
+        int defaultFactor;
+        String minInSync;
+        boolean hasAuthorizer;
+
+        private final Path root;
+
+        /** By login. During a rotation, a login has two users. */
+        private final Map<String, List<String>> users = new TreeMap<>();
+
+        Declared(Path root) throws IOException, GeneralSecurityException, BadSecret {
+            this.root = root;
+            // The kubelet replaces the linked directory as a whole, so both files have the same version.
+            Path declared = root.resolve("desired-state/declared").toRealPath();
+            if (Files.exists(root.resolve("admin-password"))) {
+                addUser("admin", root.resolve("admin-password"));
+            }
+            for (String login : Files.readAllLines(declared.resolveSibling("logins"))) {
+                addLogin(login, root.resolve("logins/" + login));
+            }
+            for (String line : Files.readAllLines(declared)) {
+                addLine(line.split(" "));
+            }
+            for (String login : hasAuthorizer ? users.keySet() : Set.<String>of()) {
+                for (String type : List.of("TOPIC", "GROUP", "TRANSACTIONAL_ID")) {
+                    addAcl(login, "LITERAL", "ALL", type, login);
+                    addAcl(login, "PREFIXED", "ALL", type, login + ".");
+                }
+            }
+        }
+
+        private void addLine(String[] words) throws IOException, GeneralSecurityException, BadSecret {
+            switch (words[0]) {
+                case "default-factor" -> defaultFactor = Integer.parseInt(words[1]);
+                case "min-in-sync" -> {
+                    minInSync = words[1];
+                    if (words[2].equals("custom")) {
+                        items.put(Topics.MIN_IN_SYNC, minInSync);
+                    }
+                }
+                case "authorizer" -> hasAuthorizer = true;
+                case "certificate" -> users.put(words[1], List.of(words[2]));
+                case "exporter" -> {
+                    addUser(words[1], root.resolve("monitoring/password"));
+                    addAcl(words[1], "LITERAL", "DESCRIBE", "TOPIC", "*");
+                    addAcl(words[1], "LITERAL", "DESCRIBE", "GROUP", "*");
+                }
+                case "topic" -> topics.add(new Topic(
+                        words[1], Integer.parseInt(words[2]), words.length > 3 ? Optional.of(Short.valueOf(words[3])) : Optional.empty()));
+                case "config" -> items.put(Ledger.item("config", words[1], words[2]), words[3]);
+                case "grant" -> addAcl(words[1], "LITERAL", words[2], "TOPIC", words[3]);
+                case "acl" -> addAcl(words[1], words[2], words[3], words[4], words[5]);
+                case "quota" -> (words[1].equals("users") ? usersOf(words[2]) : List.of(words[2]))
+                        .forEach(name -> items.put(Ledger.item("quota", words[1], name, words[3]), words[4]));
+                // The ConfigMap has changed since this program was compiled. The container's restart compiles the new one.
+                default -> throw new IllegalStateException("unknown declaration: " + words[0]);
+            }
+        }
+
+        private List<String> usersOf(String name) {
+            return users.getOrDefault(name, List.of(name));
+        }
+
+        private void addAcl(String login, String pattern, String operation, String type, String name) {
+            usersOf(login).forEach(user -> items.put(Ledger.item("acl", user, pattern, operation, type, name), ""));
+        }
+
+        private void addLogin(String login, Path secret) throws IOException, GeneralSecurityException, BadSecret {
+            for (String prefix : Files.exists(secret.resolve("spare-username")) ? List.of("", "spare-") : List.of("")) {
+                Path name = secret.resolve(prefix + "username");
+                String user = Files.exists(name) ? read(name).stripTrailing() : login;
+                if (!user.matches(login + "(\\.\\d{1,3})?")) {
+                    throw new BadSecret("the key '" + prefix + "username' of the login " + login + " must be " + login + " or " + login + ".2");
+                }
+                addUser(user, secret.resolve(prefix + "password"));
+                users.computeIfAbsent(login, first -> new ArrayList<>()).add(user);
+            }
+        }
+
+        /** Kafka cannot compare a password, so the ledger has a hash of it, keyed with the members' private key. */
+        private void addUser(String user, Path file) throws IOException, GeneralSecurityException, BadSecret {
+            String value = read(file);
+            if (value.isEmpty()) {
+                throw new BadSecret("this Job has no password for the user " + user + "; a newer Job creates it");
+            }
+            if (!value.matches("[ -~]+")) {
+                throw new BadSecret(
+                        "the password of the user " + user + " must be printable ASCII, without a line break at its end; change its Secret");
+            }
+            String keyed = user + "\n" + value + read(root.resolve("members-tls/tls.key"));
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(keyed.getBytes(StandardCharsets.ISO_8859_1));
+            items.put(Ledger.item("user", user), "");
+            items.put(Ledger.item("password", user, HexFormat.of().formatHex(hash, 0, 16)), value);
+        }
+
+        private static String read(Path file) throws IOException {
+            return Files.notExists(file) ? "" : Files.readString(file, StandardCharsets.ISO_8859_1);
+        }
+    }
+  Ledger.java: |
+    import java.io.IOException;
+    import java.time.Duration;
+    import java.util.*;
+    import org.apache.kafka.clients.admin.*;
+    import org.apache.kafka.clients.consumer.KafkaConsumer;
+    import org.apache.kafka.clients.producer.*;
+    import org.apache.kafka.common.*;
+    import org.apache.kafka.common.serialization.*;
+
+    /**
+     * Lists what the Job has set, because it removes nothing else. The topic's last record is "managed", followed by these items:
+     *
+     * <pre>
+     * config|TOPIC|KEY    quota|users or clients|NAME|KEY    user|USER    password|USER|HASH    acl|USER|PATTERN|OPERATION|TYPE|NAME
+     * cluster|KEY
+     * </pre>
+     */
+    final class Ledger {
+        static final String TOPIC = "_statefulstack";
+
+        private final Admin admin;
+        private boolean exists;
+        private Set<String> items = new TreeSet<>();
+
+        Ledger(Admin admin, boolean exists) throws IOException {
+            this.admin = admin;
+            this.exists = exists;
+            String last = exists ? lastRecord() : "";
+            if (last.startsWith("managed ")) {
+                items.addAll(Arrays.asList(last.split(" ")));
+                items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[\\w.*][\\w.-]*)+").asMatchPredicate().negate());
+            }
+        }
+
+        static String item(Object... fields) {
+            return String.join("|", Arrays.stream(fields).map(String::valueOf).toList());
+        }
+
+        static String[] fields(String item) {
+            return item.split("\\|");
+        }
+
+        static List<String> ofKind(String kind, Collection<String> items) {
+            return items.stream().filter(item -> item.startsWith(kind + "|")).toList();
+        }
+
+        Set<String> items() {
+            return items;
+        }
+
+        private static String lastRecord() throws IOException {
+            Properties config = Clients.config();
+            config.put("allow.auto.create.topics", "false");
+            config.put("fetch.max.wait.ms", "10");
+            TopicPartition partition = new TopicPartition(TOPIC, 0);
+            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                consumer.assign(List.of(partition));
+                long end = consumer.endOffsets(List.of(partition)).get(partition);
+                if (end == 0) {
+                    return "";
+                }
+                consumer.seek(partition, end - 1);
+                var records = consumer.poll(Duration.ofMinutes(1)).records(partition);
+                if (records.isEmpty()) {
+                    throw new KafkaException("the last record of " + TOPIC + " cannot be read");
+                }
+                return String.valueOf(records.get(records.size() - 1).value());
+            }
+        }
+
+        /** Returns false if Kafka rejects the topic. */
+        boolean write(Set<String> next, Report report) throws Exception {
+            if (next.equals(items)) {
+                return true;
+            }
+            NewTopic topic = new NewTopic(TOPIC, Optional.of(1), Optional.empty()).configs(Map.of(
+                    "cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1", "compression.type", "producer"));
+            if (!exists && !report.await("created the topic " + TOPIC, admin.createTopics(List.of(topic)).all(), List.of())) {
+                return false;
+            }
+            exists = true;
+            items = new TreeSet<>(next);
+            Properties config = Clients.config();
+            config.putAll(Map.of("acks", "all", "enable.idempotence", "false", "compression.type", "gzip", "max.request.size", "16777216"));
+            try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+                producer.send(new ProducerRecord<>(TOPIC, 0, null, "managed " + String.join(" ", items) + " ")).get();
+            }
+            return true;
+        }
+    }
+  Quotas.java: |
+    import java.util.*;
+    import org.apache.kafka.clients.admin.Admin;
+    import org.apache.kafka.common.quota.*;
+
+    /** Sets the declared quotas, and deletes the obsolete ones. */
+    record Quotas(Admin admin, Declared declared, Set<String> obsolete, Report report) {
+        void reconcile() throws Exception {
+            List<String> items = new ArrayList<>(Ledger.ofKind("quota", declared.items.keySet()));
+            items.addAll(Ledger.ofKind("quota", obsolete));
+            if (items.isEmpty()) {
+                return;
+            }
+            var actual = admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get();
+            Map<ClientQuotaEntity, List<String>> changes = new LinkedHashMap<>();
+            for (String item : items) {
+                ClientQuotaAlteration.Op change = change(item);
+                if (!Objects.equals(change.value(), actual.getOrDefault(entity(item), Map.of()).get(change.key()))) {
+                    changes.computeIfAbsent(entity(item), first -> new ArrayList<>()).add(item);
+                }
+            }
+            for (var batch : Clients.batches(changes.keySet())) {
+                var results = admin.alterClientQuotas(batch.stream()
+                        .map(entity -> new ClientQuotaAlteration(entity, changes.get(entity).stream().map(this::change).toList()))
+                        .toList()).values();
+                for (ClientQuotaEntity entity : batch) {
+                    String[] fields = Ledger.fields(changes.get(entity).get(0));
+                    report.await("changed the quotas of " + fields[1] + " " + fields[2], results.get(entity), changes.get(entity));
+                }
+            }
+        }
+
+        /** A null value deletes the quota. */
+        private ClientQuotaAlteration.Op change(String item) {
+            return new ClientQuotaAlteration.Op(Ledger.fields(item)[3], obsolete.contains(item) ? null : Double.valueOf(declared.items.get(item)));
+        }
+
+        /** A null name is the default entity. */
+        private static ClientQuotaEntity entity(String item) {
+            String[] fields = Ledger.fields(item);
+            return new ClientQuotaEntity(Collections.singletonMap(
+                    fields[1].equals("users") ? ClientQuotaEntity.USER : ClientQuotaEntity.CLIENT_ID, fields[2].equals("*") ? null : fields[2]));
+        }
+    }
+  Reconcile.java: |
+    import java.nio.file.Path;
+    import java.util.*;
+    import java.util.concurrent.ExecutionException;
+    import org.apache.kafka.clients.admin.Admin;
+    import org.apache.kafka.common.KafkaException;
+
+    /**
+     * Makes topics, users, ACLs and quotas as declared. It never deletes a topic, and can be killed at any line:
+     *
+     * <ol>
+     *   <li>The ledger gets the new items, so that a later run can remove whatever this one sets.
+     *   <li>Obsolete ACLs and users go.
+     *   <li>Topics come before users, or an application could create a declared topic with other settings.
+     *   <li>The ledger gets the new passwords' hashes, and loses the obsolete items.
+     * </ol>
+     */
+    final class Reconcile {
+        private Reconcile() {}
+
+        /** Arguments: the directory with the mounts, and the file for the report. */
+        public static void main(String[] arguments) throws Exception {
+            Clients.silenceLogging();
+            while (true) {
+                try (Admin admin = Admin.create(Clients.config())) {
+                    Set<String> topics = admin.listTopics().names().get();
+                    Ledger ledger = new Ledger(admin, topics.contains(Ledger.TOPIC));
+                    Report report = new Report();
+                    // The declarations may have changed during the wait for the brokers, so they are read last.
+                    run(admin, topics, ledger, new Declared(Path.of(arguments[0])), report);
+                    System.exit(report.finish(Path.of(arguments[1])));
+                } catch (Declared.BadSecret e) {
+                    System.err.println(e.getMessage());
+                    System.exit(1);
+                } catch (ExecutionException | KafkaException e) {
+                    System.out.println("waiting for the brokers: " + Clients.reason(e));
+                    Thread.sleep(5000);
+                }
+            }
+        }
+
+        private static void run(Admin admin, Set<String> topics, Ledger ledger, Declared declared, Report report) throws Exception {
+            Set<String> wanted = declared.items.keySet();
+            NavigableSet<String> obsolete = new TreeSet<>(ledger.items());
+            obsolete.removeAll(wanted);
+            Users users = new Users(admin, report);
+            Map<String, String> outdated = new TreeMap<>();
+            for (String item : Ledger.ofKind("password", wanted)) {
+                if (!ledger.items().contains(item) || !users.exists(item)) {
+                    outdated.put(item, declared.items.get(item));
+                }
+            }
+            // While a password changes, the ledger has neither hash.
+            Set<String> items = new TreeSet<>(wanted);
+            items.addAll(obsolete);
+            Ledger.ofKind("password", obsolete).forEach(items::remove);
+            items.removeAll(outdated.keySet());
+            if (!ledger.write(items, report)) {
+                return;
+            }
+
+            Acls acls = new Acls(admin, report);
+            if (declared.hasAuthorizer) {
+                acls.remove(obsolete);
+            }
+            users.remove(obsolete);
+            new Topics(admin, declared, obsolete, report).reconcile(topics);
+            System.out.println("progress: quotas, ACLs and users");
+            new Quotas(admin, declared, obsolete, report).reconcile();
+            if (declared.hasAuthorizer) {
+                acls.add(wanted);
+            }
+            users.setPasswords(outdated);
+
+            obsolete.stream().filter(item -> !report.rejected.contains(item)).forEach(items::remove);
+            outdated.keySet().stream().filter(item -> !report.rejected.contains(item)).forEach(items::add);
+            ledger.write(items, report);
+        }
+    }
+  Report.java: |
+    import java.io.IOException;
+    import java.nio.file.*;
+    import java.util.*;
+    import java.util.concurrent.*;
+
+    /** The outcome of a run: its changes, and the differences that stay. */
+    final class Report {
+        /** Exact classes, because newer clients derive passing failures, such as too few brokers, from the first. */
+        private static final String REJECTIONS =
+                "(InvalidConfiguration|InvalidTopic|InvalidRequest|PolicyViolation|UnacceptableCredential|IllegalArgument|Config)Exception";
+
+        /** The ledger's items whose change Kafka has rejected. */
+        final Set<String> rejected = new HashSet<>();
+
+        private final List<String> differences = new ArrayList<>();
+        private boolean hasFailed;
+
+        void add(String severity, String difference, String fix) {
+            differences.add(severity + ": " + difference + "; fix: " + fix);
+        }
+
+        /** Awaits a change of these items. Returns false if Kafka rejects it, which holds up no other change. Any other failure throws. */
+        boolean await(String change, Future<?> result, Collection<String> items) throws ExecutionException, InterruptedException {
+            try {
+                result.get();
+                System.out.println(change);
+                return true;
+            } catch (ExecutionException e) {
+                if (!e.getCause().getClass().getSimpleName().matches(REJECTIONS)) {
+                    throw e;
+                }
+                add("error", "Kafka rejected this change: " + change + ": " + Clients.reason(e), "correct its declaration");
+                rejected.addAll(items);
+                hasFailed = true;
+                return false;
+            }
+        }
+
+        /** Prints the differences, and returns the exit code. */
+        int finish(Path terminationLog) throws IOException {
+            if (differences.isEmpty()) {
+                System.out.println("topics, users, ACLs and quotas are as declared");
+            } else {
+                differences.forEach(System.out::println);
+                Files.write(terminationLog, differences);
+            }
+            return hasFailed ? 1 : 0;
+        }
+    }
+  Topics.java: |
+    import java.util.*;
+    import org.apache.kafka.clients.admin.*;
+    import org.apache.kafka.common.*;
+    import org.apache.kafka.common.config.ConfigResource;
+
+    /** Creates the declared topics, and changes their partitions and settings. Other topics keep their settings, and so their records. */
+    record Topics(Admin admin, Declared declared, NavigableSet<String> obsolete, Report report) {
+        static final String MIN_IN_SYNC = "cluster|min.insync.replicas";
+
+        /** A controller refuses a request that needs more than 10,000 metadata records. */
+        private static final int RECORDS = 2000;
+
+        void reconcile(Set<String> existing) throws Exception {
+            if (declared.items.containsKey(MIN_IN_SYNC) || obsolete.contains(MIN_IN_SYNC)) {
+                setMinInSync();
+            }
+            int done = 0;
+            for (var batch : Clients.batches(declared.topics, RECORDS, topic -> 1 + topic.partitions() + settings(topic.name()).size())) {
+                System.out.println("progress: topic " + (done + 1) + " of " + declared.topics.size());
+                create(batch.stream().filter(topic -> !existing.contains(topic.name())).toList());
+                var old = batch.stream().filter(topic -> existing.contains(topic.name())).toList();
+                if (!old.isEmpty()) {
+                    resize(old);
+                    configure(old);
+                }
+                done += batch.size();
+            }
+        }
+
+        /** From 4.1 on, Kafka stores the first start's minimum, which overrides the brokers' configuration and cannot be deleted. */
+        private void setMinInSync() throws Exception {
+            ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
+            ConfigEntry wanted = new ConfigEntry("min.insync.replicas", declared.minInSync);
+            ConfigEntry stored = admin.describeConfigs(List.of(cluster)).all().get().get(cluster).get(wanted.name());
+            if (stored != null && !wanted.value().equals(stored.value())) {
+                var result = admin.incrementalAlterConfigs(Map.of(cluster, List.of(new AlterConfigOp(wanted, AlterConfigOp.OpType.SET))));
+                report.await("set min.insync.replicas to " + wanted.value(), result.all(), List.of(MIN_IN_SYNC));
+            }
+        }
+
+        private static Set<String> configItems(NavigableSet<String> items, String topic) {
+            String prefix = Ledger.item("config", topic, "");
+            return items.subSet(prefix, prefix + Character.MAX_VALUE);
+        }
+
+        private Map<String, String> settings(String topic) {
+            Map<String, String> settings = new TreeMap<>();
+            configItems(declared.items.navigableKeySet(), topic).forEach(item -> settings.put(Ledger.fields(item)[2], declared.items.get(item)));
+            return settings;
+        }
+
+        private void create(List<Declared.Topic> topics) throws Exception {
+            var results = admin.createTopics(topics.stream()
+                    .map(topic -> new NewTopic(topic.name(), Optional.of(topic.partitions()), topic.factor()).configs(settings(topic.name())))
+                    .toList()).values();
+            for (Declared.Topic topic : topics) {
+                report.await("created the topic " + topic.name(), results.get(topic.name()), List.of());
+            }
+        }
+
+        private void resize(List<Declared.Topic> topics) throws Exception {
+            var moving = admin.listPartitionReassignments().reassignments().get();
+            var actual = admin.describeTopics(topics.stream().map(Declared.Topic::name).toList()).allTopicNames().get();
+            Map<String, NewPartitions> more = new TreeMap<>();
+            for (Declared.Topic topic : topics) {
+                List<TopicPartitionInfo> partitions = actual.get(topic.name()).partitions();
+                int count = partitions.size();
+                if (count < topic.partitions()) {
+                    more.put(topic.name(), NewPartitions.increaseTo(topic.partitions()));
+                } else if (count > topic.partitions()) {
+                    report.add("warning", "the topic " + topic.name() + " has " + count + " partitions instead of " + topic.partitions(),
+                            "declare " + count + ", because Kafka cannot remove partitions");
+                }
+                // Replicas that are still being added do not count.
+                checkFactor(topic, partitions.stream().mapToInt(partition -> {
+                    var move = moving.get(new TopicPartition(topic.name(), partition.partition()));
+                    return move == null ? partition.replicas().size() : move.replicas().size() - move.addingReplicas().size();
+                }).summaryStatistics());
+            }
+            var results = admin.createPartitions(more).values();
+            for (String topic : more.keySet()) {
+                report.await("raised the topic " + topic + " to " + more.get(topic).totalCount() + " partitions", results.get(topic), List.of());
+            }
+        }
+
+        /** Reports another replication factor. Only a reassignment changes it, and that needs a throttle. */
+        private void checkFactor(Declared.Topic topic, IntSummaryStatistics replicas) {
+            int factor = topic.factor().map(Short::intValue).orElse(declared.defaultFactor);
+            int low = replicas.getMin();
+            int high = replicas.getMax();
+            String has = (low == high ? "" : "a partition of ") + "the topic " + topic.name() + " has replication factor ";
+            String fix = "statefulstack rebalance {stack} --factor " + topic.name() + "=" + factor;
+            if (low < factor && topic.factor().isEmpty()) {
+                report.add("warning", has + low + " instead of the default " + factor, fix);
+            } else if (low < factor) {
+                report.add("error", has + low + " instead of " + factor, fix);
+            } else if (high > factor && topic.factor().isPresent()) {
+                report.add("warning", has + high + " instead of " + factor, "declare " + high + ", or remove replicas: " + fix);
+            }
+        }
+
+        private void configure(List<Declared.Topic> topics) throws Exception {
+            List<ConfigResource> resources = topics.stream()
+                    .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))
+                    .filter(topic -> !settings(topic.name()).isEmpty() || !configItems(obsolete, topic.name()).isEmpty())
+                    .toList();
+            var actual = admin.describeConfigs(resources).all().get();
+            Map<ConfigResource, Collection<AlterConfigOp>> changes = new LinkedHashMap<>();
+            resources.forEach(topic -> changes.put(topic, changes(topic.name(), actual.get(topic))));
+            changes.values().removeIf(Collection::isEmpty);
+            var results = admin.incrementalAlterConfigs(changes).values();
+            for (ConfigResource topic : changes.keySet()) {
+                report.await("changed the settings of the topic " + topic.name(), results.get(topic), configItems(obsolete, topic.name()));
+            }
+        }
+
+        /** A value that the topic only inherits from the brokers counts as not set. */
+        private List<AlterConfigOp> changes(String topic, Config actual) {
+            Map<String, String> own = new HashMap<>();
+            actual.entries().stream()
+                    .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                    .forEach(entry -> own.put(entry.name(), entry.value()));
+            List<AlterConfigOp> changes = new ArrayList<>();
+            settings(topic).forEach((key, value) -> {
+                if (!value.equals(own.get(key))) {
+                    changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET));
+                }
+            });
+            configItems(obsolete, topic).stream().map(item -> Ledger.fields(item)[2]).filter(own::containsKey)
+                    .forEach(key -> changes.add(new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)));
+            return changes;
+        }
+    }
+  Users.java: |
+    import java.util.*;
+    import org.apache.kafka.clients.admin.*;
+
+    /** Sets and deletes SCRAM credentials. */
+    final class Users {
+        private static final ScramCredentialInfo SCRAM = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
+
+        private final Admin admin;
+        private final Report report;
+        private Set<String> actual;
+
+        Users(Admin admin, Report report) {
+            this.admin = admin;
+            this.report = report;
+        }
+
+        /** Returns whether Kafka has the user of this item. It asks at the first call, so a stack without users needs no SCRAM. */
+        boolean exists(String item) throws Exception {
+            if (actual == null) {
+                actual = new HashSet<>();
+                admin.describeUserScramCredentials().all().get().forEach((user, description) -> {
+                    if (description.credentialInfos().stream().anyMatch(info -> info.mechanism() == SCRAM.mechanism())) {
+                        actual.add(user);
+                    }
+                });
+            }
+            return actual.contains(name(item));
+        }
+
+        static String name(String item) {
+            return Ledger.fields(item)[1];
+        }
+
+        void remove(Set<String> items) throws Exception {
+            Map<String, UserScramCredentialAlteration> changes = new TreeMap<>();
+            for (String item : Ledger.ofKind("user", items)) {
+                if (exists(item)) {
+                    changes.put(item, new UserScramCredentialDeletion(name(item), SCRAM.mechanism()));
+                }
+            }
+            alter("disabled the user ", changes);
+        }
+
+        void setPasswords(Map<String, String> byItem) throws Exception {
+            Map<String, UserScramCredentialAlteration> changes = new TreeMap<>();
+            byItem.forEach((item, password) -> changes.put(item, new UserScramCredentialUpsertion(name(item), SCRAM, password)));
+            alter("set the password of ", changes);
+        }
+
+        /** The batches are small, because the client hashes their passwords within the request's timeout. */
+        private void alter(String verb, Map<String, UserScramCredentialAlteration> changes) throws Exception {
+            for (var batch : Clients.batches(changes.keySet(), 50, item -> 1)) {
+                var results = admin.alterUserScramCredentials(batch.stream().map(changes::get).toList()).values();
+                for (String item : batch) {
+                    report.await(verb + name(item), results.get(name(item)), List.of(item));
+                }
+            }
+        }
+    }
   check-logins.sh: |
     # shellcheck shell=sh
     # Runs its arguments if the Secret of each login names a user of that login: NAME, or NAME.2 after a rotation.
@@ -373,361 +1051,19 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  declared: ""
+  declared: |
+    default-factor 3
+    min-in-sync 2 computed
+    authorizer
   logins: ""
-  reconcile.sh: |
-    # Creates and changes the topics, users, ACLs and quotas of the file "declared". It never deletes a topic.
-    # Each call of a tool starts a JVM, so it lists each kind once, and calls a tool only for what differs.
-    # The last message of the topic _statefulstack lists what it has set. It removes nothing else.
-    set -fu
-    export LC_ALL=C KAFKA_HEAP_OPTS=-Xmx256m KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1'
-    servers="kafka-broker-100.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-101.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-102.kafka-broker-headless.production.svc.cluster.local:9097" ledger="_statefulstack" authorizer="true" client=/tmp/client.properties
-    default_factor="3"
-    readonly AGAIN=75
-    printf '%s\nmax.request.size=16777216\n' "$CLIENT_CONFIG" >$client
-
-    # Sets $output. Arguments: the tool, its option for the client's properties, its other arguments.
-    run() { output=$("kafka-${1}" --bootstrap-server "$servers" "$2" $client "${@:3}" 2>&1); }
-
-    again() {
-      echo "waiting for the brokers: ${output:0:600}"
-      exit $AGAIN
-    }
-
-    list() { run "$1" --command-config "${@:2}" || again; }
-
-    # Notes a difference that stays. Arguments: error or warning, the difference, its fix.
-    report() { differences+=("$1: ${2//$'\n'/ }; fix: $3"); }
-
-    # Arguments: a description, the tool, its arguments. A change that Kafka rejects does not hold up the others.
-    change() {
-      if run "$2" --command-config "${@:3}"; then
-        echo "$1"
-      elif [[ $output =~ Invalid(Configuration|Topic|Request)Exception|PolicyViolation|IllegalArgument|ConfigException ]]; then
-        output=$(grep -m 1 -F "${BASH_REMATCH[0]}" <<<"$output")
-        report error "Kafka rejected this change: $1: ${output:0:400}" "correct its declaration"
-        failed=1
-        return 1
-      else
-        again
-      fi
-    }
-
-    # ---- what exists
-
-    read_topics() {
-      local line topic pair pairs key
-      list topics --describe
-      while IFS= read -r line; do
-        [[ $line =~ ^Topic:\ ([^[:space:]]+).*PartitionCount:\ ([0-9]+).*Configs:\ ?([^[:space:]]*) ]] || continue
-        topic=${BASH_REMATCH[1]} pairs=${BASH_REMATCH[3]} key=
-        partitions[$topic]=${BASH_REMATCH[2]}
-        # A comma separates the settings, and also the items of a value.
-        for pair in ${pairs//,/ }; do
-          if [[ $pair == *=* ]]; then
-            key=${pair%%=*}
-            actual["config|$topic|$key"]=${pair#*=}
-          else
-            actual["config|$topic|$key"]+=,$pair
-          fi
-        done
-      done < <(grep '^Topic:' <<<"$output")
-      count_replicas
-    }
-
-    # A topic's heading has only the factor of its first partition. Replicas that are still being added do not count.
-    count_replicas() {
-      local topic rest replicas adding count
-      while read -r _ topic rest; do
-        replicas=${rest#*Replicas: } adding=
-        [[ $rest != *'Adding Replicas: '[0-9]* ]] || adding=,${rest#*Adding Replicas: }
-        replicas=${replicas%%[^0-9,]*} adding=${adding%%[^0-9,]*}
-        replicas=${replicas//[0-9]/} adding=${adding//[0-9]/}
-        count=$((${#replicas} + 1 - ${#adding}))
-        ((count > ${fewest[$topic]:-$count})) || fewest[$topic]=$count
-        ((count < ${most[$topic]:-0})) || most[$topic]=$count
-      done < <(grep -F "Partition: " <<<"$output")
-    }
-
-    read_ledger() {
-      local item items end
-      [[ ${partitions[$ledger]:-} ]] || return 0
-      list get-offsets --topic "$ledger"
-      [[ $output =~ $ledger:0:([0-9]+) ]] || again
-      end=${BASH_REMATCH[1]}
-      ((end > 0)) || return 0
-      run console-consumer --consumer.config --topic "$ledger" --partition 0 --offset $((end - 1)) --max-messages 1 --timeout-ms 60000
-      [[ $output == *'Processed a total of 1 '* ]] || again
-      read -ra items < <(grep '^managed ' <<<"$output")
-      for item in "${items[@]}"; do
-        [[ $item =~ ^[a-z]+(\|[A-Za-z0-9_.*][A-Za-z0-9_.-]*)+$ ]] && managed[$item]=1
-      done
-    }
-
-    # The argument is users or clients. The answer for users includes their SCRAM credentials.
-    read_entities() {
-      local line name pairs pair
-      list configs --describe --entity-type "$1"
-      [[ $output != *'Error retrieving'* ]] || again
-      while IFS= read -r line; do
-        if [[ $line =~ ^SCRAM\ credential\ .*\ \'(.+)\'\ are\ .*SCRAM-SHA-512 ]]; then
-          actual["user|${BASH_REMATCH[1]}"]=1
-        elif [[ $line =~ ^Quota\ configs\ for\ (the\ default\ [a-z-]+|[a-z-]+\ \'([^\']+)\')\ are\ (.*) ]]; then
-          name=${BASH_REMATCH[2]:-*} pairs=${BASH_REMATCH[3]}
-          for pair in ${pairs//,/ }; do
-            actual["quota|$1|$name|${pair%%=*}"]=$(printf %.0f "${pair#*=}")
-          done
-        fi
-      done <<<"$output"
-    }
-
-    read_acls() {
-      local line pattern='' resource=''
-      list acls --list
-      while IFS= read -r line; do
-        if [[ $line =~ resourceType=([A-Z_]+),\ name=(.*),\ patternType=([A-Z]+) ]]; then
-          resource="${BASH_REMATCH[1]}|${BASH_REMATCH[2]}" pattern=${BASH_REMATCH[3]}
-        elif [[ $line =~ principal=User:([^,]+),\ host=\*,\ operation=([A-Z]+),\ permissionType=ALLOW ]]; then
-          actual["acl|${BASH_REMATCH[1]}|$pattern|${BASH_REMATCH[2]}|$resource"]=1
-        fi
-      done <<<"$output"
-    }
-
-    # ---- what is declared
-
-    # Arguments: a user, the file with its password. Kafka cannot compare a password, so the ledger has a keyed hash of it.
-    want_user() {
-      local hash
-      if [[ ! -s $2 ]]; then
-        echo "this Job has no password for the user $1; a newer Job creates it" >&2
-        exit 1
-      fi
-      if [[ $(<"$2") == *[^[:print:]]* || $(wc -l <"$2") -gt 0 ]]; then
-        echo "the password of the user $1 must be printable ASCII, without a line break at its end; change its Secret" >&2
-        exit 1
-      fi
-      hash=$({ echo "$1" && cat "$2" && cat "/etc/statefulstack/members-tls/tls.key"; } | sha256sum)
-      wanted["user|$1"]=1 wanted["password|$1|${hash:0:32}"]=$2
-    }
-
-    read_logins() {
-      local login user type
-      [[ ! -e "/etc/statefulstack/admin-password" ]] || want_user admin "/etc/statefulstack/admin-password"
-      while read -r login; do
-        user=$(cat "/etc/statefulstack/logins/$login/username" 2>/dev/null) || user=$login
-        want_user "$user" "/etc/statefulstack/logins/$login/password"
-        users[$login]=$user
-        # During a rotation, a login has two users.
-        if user=$(cat "/etc/statefulstack/logins/$login/spare-username" 2>/dev/null); then
-          want_user "$user" "/etc/statefulstack/logins/$login/spare-password"
-          users[$login]+=" $user"
-        fi
-      done <"/etc/statefulstack/desired-state/logins"
-      [[ $authorizer == true ]] || return 0
-      for login in "${!users[@]}"; do
-        for user in ${users[$login]}; do
-          for type in TOPIC GROUP TRANSACTIONAL_ID; do
-            wanted["acl|$user|LITERAL|ALL|$type|$login"]=1 wanted["acl|$user|PREFIXED|ALL|$type|$login."]=1
-          done
-        done
-      done
-    }
-
-    read_declared() {
-      local kind a b c d name
-      while read -r kind a b c d; do
-        case $kind in
-          topic) topics+=("$a") shapes[$a]="$b $c" ;;
-          config) wanted["config|$a|$b"]=$c ;;
-          grant) for name in ${users[$a]:-}; do wanted["acl|$name|LITERAL|$b|TOPIC|$c"]=1; done ;;
-          quota)
-            [[ $a == users && $b != '*' ]] && b=${users[$b]:-$b}
-            for name in $b; do wanted["quota|$a|$name|$c"]=$d; done
-            ;;
-        esac
-      done <<<"$declared"
-    }
-
-    # ---- changes
-
-    # Sorts each difference into the call that resolves it: the items of one topic, quota entity or ACL operation go together.
-    compare() {
-      local item kind a b c d e value
-      for item in "${!wanted[@]}"; do
-        IFS='|' read -r kind a b c d e <<<"$item"
-        value=${wanted[$item]}
-        [[ $kind == password && ${managed[$item]:-} && ${actual["user|$a"]:-} ]] && continue
-        # The description of a topic includes what it inherits from the brokers, so a new setting is always written.
-        [[ ${actual[$item]:-} == "$value" && ($kind != config || ${managed[$item]:-}) ]] && continue
-        case $kind in
-          config) set_configs[$a]+=" $b=$value" ;;
-          quota) set_quotas["$a $b"]+=,$c=$value ;;
-          acl) add_acls["$a $b $c"]+=" ${ACL_OPTIONS[$d]} $e" ;;
-          password) passwords[$a]=$value ;;
-        esac
-      done
-      for item in "${!managed[@]}"; do
-        [[ ! ${wanted[$item]:-} && ${actual[$item]:-} ]] || continue
-        IFS='|' read -r kind a b c d e <<<"$item"
-        case $kind in
-          # A topic that is no longer declared keeps its settings: the default retention could delete its records.
-          config) [[ ! ${shapes[$a]:-} ]] || unset_configs[$a]+=,$b ;;
-          quota) unset_quotas["$a $b"]+=,$c ;;
-          acl) remove_acls["$a $b $c"]+=" ${ACL_OPTIONS[$d]} $e" ;;
-          user) removed_users+=("$a") ;;
-        esac
-      done
-    }
-
-    write_ledger() {
-      local text
-      text=$(printf '%s\n' "$@" | sort -u | tr '\n' ' ')
-      [[ $text != "$(printf '%s\n' "${!managed[@]}" | sort -u | tr '\n' ' ')" ]] || return 0
-      if [[ ! ${partitions[$ledger]:-} ]]; then
-        change "created the topic $ledger" topics --create --topic "$ledger" --partitions 1 \
-          --config cleanup.policy=delete --config retention.ms=-1 --config retention.bytes=-1 --config compression.type=producer || finish
-        partitions[$ledger]=1
-      fi
-      run console-producer --producer.config --topic "$ledger" --sync --request-required-acks all --compression-codec gzip \
-        <<<"managed $text" || again
-      managed=()
-      for text in "$@"; do managed[$text]=1; done
-    }
-
-    # Arguments: a topic that exists, its declared factor if it has one. Only a reassignment changes a factor, and that needs a throttle.
-    check_factor() {
-      local low=${fewest[$1]} high=${most[$1]} factor=${2:-$default_factor}
-      local has="the topic $1 has replication factor" fix="statefulstack rebalance {stack} --factor $1=$factor"
-      ((low == high)) || has="a partition of $has"
-      if [[ ! $2 ]]; then
-        ((low >= factor)) || report warning "$has $low instead of the default $factor" "$fix"
-      elif ((low < factor)); then
-        report error "$has $low instead of $factor" "$fix"
-      elif ((high > factor)); then
-        report warning "$has $high instead of $factor" "declare $high, or remove replicas: $fix"
-      fi
-    }
-
-    change_topic() {
-      local had=${partitions[$1]:-} count factor pair options=() settings=''
-      read -r count factor <<<"${shapes[$1]}"
-      if [[ ! $had ]]; then
-        [[ ! $factor ]] || options=(--replication-factor "$factor")
-        for pair in ${set_configs[$1]:-}; do options+=(--config "$pair"); done
-        change "created the topic $1" topics --create --topic "$1" --partitions "$count" "${options[@]}"
-        return
-      fi
-      if ((had < count)); then
-        # Here the tool takes a regular expression.
-        change "raised the topic $1 to $count partitions" topics --alter --topic "${1//./[.]}" --partitions "$count"
-      elif ((had > count)); then
-        report warning "the topic $1 has $had partitions instead of $count" "declare $had, because Kafka cannot remove partitions"
-      fi
-      check_factor "$1" "$factor"
-      for pair in ${set_configs[$1]:-}; do settings+=",${pair%%=*}=[${pair#*=}]"; done
-      alter "changed the settings of the topic $1" "$settings" "${unset_configs[$1]:-}" --entity-type topics --entity-name "$1"
-    }
-
-    # Arguments: a description, what to set and what to delete with a comma before each item, the entity.
-    alter() {
-      local options=()
-      [[ ! $2 ]] || options+=(--add-config "${2#,}")
-      [[ ! $3 ]] || options+=(--delete-config "${3#,}")
-      [[ ! $2$3 ]] || change "$1" configs --alter "${@:4}" "${options[@]}"
-    }
-
-    # The argument is the type and the name of an entity.
-    change_quotas() {
-      local entity=(--entity-name "${1#* }")
-      [[ ${1#* } != '*' ]] || entity=(--entity-default)
-      alter "changed the quotas of $1" "${set_quotas[$1]:-}" "${unset_quotas[$1]:-}" --entity-type "${1% *}" "${entity[@]}"
-    }
-
-    # Arguments: added or removed; the user, the pattern type and the operation; the options that name the resources.
-    change_acls() {
-      local user pattern operation resources action=(--add)
-      read -r user pattern operation <<<"$2"
-      read -ra resources <<<"$3"
-      [[ $1 == added ]] || action=(--remove --force)
-      change "$1 the ACLs of $user: $operation on$3" acls "${action[@]}" --allow-principal "User:$user" \
-        --resource-pattern-type "$pattern" --operation "$operation" "${resources[@]}"
-    }
-
-    set_password() {
-      local password
-      password=$(<"$2")
-      # The file is a pipe, so the password is neither on a disk nor among the arguments. In properties, a backslash is doubled.
-      change "set the password of $1" configs --alter --entity-type users --entity-name "$1" \
-        --add-config-file <(printf 'SCRAM-SHA-512=password=%s\n' "${password//\\/\\\\}")
-    }
-
-    finish() {
-      if ((${#differences[@]})); then
-        printf '%s\n' "${differences[@]}" | tee /dev/termination-log || exit 1
-      else
-        echo "topics, users, ACLs and quotas are as declared"
-      fi
-      exit "$failed"
-    }
-
-    reconcile() (
-      declare -A ACL_OPTIONS=([TOPIC]=--topic [GROUP]=--group [TRANSACTIONAL_ID]=--transactional-id)
-      declare -A partitions=() fewest=() most=() shapes=() users=() actual=() managed=() wanted=() passwords=()
-      declare -A set_configs=() unset_configs=() set_quotas=() unset_quotas=() add_acls=() remove_acls=()
-      topics=() removed_users=() claims=() differences=() failed=0 number=0
-      read_topics
-      read_ledger
-      declared=$(<"/etc/statefulstack/desired-state/declared")
-      all="$declared ${!managed[*]}"
-      [[ ! -e "/etc/statefulstack/admin-password" && ! -s "/etc/statefulstack/desired-state/logins" && ! $all =~ quota.users|user\| ]] || read_entities users
-      [[ ! $all =~ quota.clients ]] || read_entities clients
-      [[ $authorizer != true ]] || read_acls
-      read_logins
-      read_declared
-      compare
-
-      # The ledger gets new items first, so that an interrupted run leaves nothing that a later run cannot remove.
-      for item in "${!wanted[@]}"; do [[ $item == password\|* ]] || claims+=("$item"); done
-      for item in "${!managed[@]}"; do
-        user=${item#password|}
-        [[ $item == password\|* && ${passwords[${user%|*}]:-} ]] || claims+=("$item")
-      done
-      write_ledger "${claims[@]}"
-      for key in "${!remove_acls[@]}"; do change_acls removed "$key" "${remove_acls[$key]}" || kept=1; done
-      for user in "${removed_users[@]}"; do
-        alter "disabled the user $user" '' ,SCRAM-SHA-512 --entity-type users --entity-name "$user" || kept=1
-      done
-      # Topics come before users, or an application could create a declared topic with other settings.
-      for topic in "${topics[@]}"; do
-        echo "progress: topic $((++number)) of ${#topics[@]}"
-        change_topic "$topic" || [[ ! ${unset_configs[$topic]:-} ]] || kept=1
-      done
-      echo "progress: quotas, ACLs and users"
-      for key in "${!set_quotas[@]}"; do change_quotas "$key" || kept=1; done
-      for key in "${!unset_quotas[@]}"; do [[ ${set_quotas[$key]:-} ]] || change_quotas "$key" || kept=1; done
-      for key in "${!add_acls[@]}"; do change_acls added "$key" "${add_acls[$key]}"; done
-      for user in "${!passwords[@]}"; do set_password "$user" "${passwords[$user]}" || kept=1; done
-      [[ ${kept:-} ]] || write_ledger "${!wanted[@]}"
-      finish
-    )
-
-    is_up() {
-      local server
-      for server in ${servers//,/ }; do
-        timeout 5 bash -c "exec 3<>/dev/tcp/${server%:*}/${server##*:}" 2>/dev/null && return
-      done
-      return 1
-    }
-
-    while :; do
-      is_up || echo "waiting for a broker of $servers"
-      until is_up; do sleep 3; done
-      reconcile </dev/null
-      status=$?
-      ((status == AGAIN)) || break
-      sleep 10
-    done
-    exit "$status"
+  run.sh: |
+    # shellcheck shell=sh
+    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
+    set -eu
+    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
+    shift
+    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -cp "$classes:$libraries" "$@"
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -1598,7 +1934,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-c8558a41
+  name: kafka-reconcile-7264f32f
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -1620,15 +1956,44 @@ spec:
       restartPolicy: OnFailure
       automountServiceAccountToken: false
       enableServiceLinks: false
+      initContainers:
+      - name: copy-kafka-client
+        image: confluentinc/cp-kafka:8.2.0
+        command:
+        - sh
+        - -c
+        - cp -f /usr/share/java/kafka/kafka-clients-*.jar /usr/share/java/kafka/slf4j-api-*.jar /usr/share/java/kafka/lz4-java-*.jar /usr/share/java/kafka/snappy-java-*.jar /usr/share/java/kafka/zstd-jni-*.jar "$1"
+        - copy
+        - /copy
+        resources:
+          limits:
+            memory: 512Mi
+          requests:
+            cpu: 100m
+            memory: 512Mi
+        volumeMounts:
+        - name: kafka-client
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
       containers:
       - name: reconcile
-        image: confluentinc/cp-kafka:8.2.0
+        image: eclipse-temurin:21.0.12_8-jdk-noble
         command:
         - sh
         - /etc/statefulstack/desired-state/check-logins.sh
         args:
-        - bash
-        - /etc/statefulstack/desired-state/reconcile.sh
+        - sh
+        - /etc/statefulstack/desired-state/run.sh
+        - /opt/statefulstack/kafka-client
+        - Reconcile
+        - /etc/statefulstack/
+        - /dev/termination-log
         env:
         - name: CLIENT_CONFIG
           value: |-
@@ -1640,20 +2005,23 @@ spec:
             ssl.keystore.certificate.chain=${dir:/etc/statefulstack/members-tls:tls.crt}
             ssl.truststore.type=PEM
             ssl.truststore.certificates=${dir:/etc/statefulstack/members-tls:ca.crt}
-        - name: LOG_DIR
-          value: /tmp
+        - name: BOOTSTRAP_SERVERS
+          value: kafka-broker-100.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-101.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-102.kafka-broker-headless.production.svc.cluster.local:9097
         - name: DESIRED_STATE_CHECKSUM
-          value: c894361fd28948ec814d9e54919d9b31ff5e777bb46f5918f9f48972ad4c7ea8
+          value: b3d67d0ceb5224854bddc43323d9849be487811fd16ca705e4cf3823319e6c88
         resources:
           limits:
             memory: 512Mi
           requests:
             cpu: 100m
-            ephemeral-storage: 64Mi
+            ephemeral-storage: 192Mi
             memory: 512Mi
         volumeMounts:
         - name: tmp
           mountPath: /tmp
+        - name: kafka-client
+          readOnly: true
+          mountPath: /opt/statefulstack/kafka-client
         - name: members-tls
           readOnly: true
           mountPath: /etc/statefulstack/members-tls
@@ -1675,6 +2043,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 64Mi
+      - name: kafka-client
+        emptyDir:
+          sizeLimit: 128Mi
       - name: members-tls
         secret:
           secretName: kafka-members
@@ -1722,15 +2093,44 @@ spec:
           restartPolicy: OnFailure
           automountServiceAccountToken: false
           enableServiceLinks: false
+          initContainers:
+          - name: copy-kafka-client
+            image: confluentinc/cp-kafka:8.2.0
+            command:
+            - sh
+            - -c
+            - cp -f /usr/share/java/kafka/kafka-clients-*.jar /usr/share/java/kafka/slf4j-api-*.jar /usr/share/java/kafka/lz4-java-*.jar /usr/share/java/kafka/snappy-java-*.jar /usr/share/java/kafka/zstd-jni-*.jar "$1"
+            - copy
+            - /copy
+            resources:
+              limits:
+                memory: 512Mi
+              requests:
+                cpu: 100m
+                memory: 512Mi
+            volumeMounts:
+            - name: kafka-client
+              mountPath: /copy
+            terminationMessagePolicy: FallbackToLogsOnError
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
           containers:
           - name: resync
-            image: confluentinc/cp-kafka:8.2.0
+            image: eclipse-temurin:21.0.12_8-jdk-noble
             command:
             - sh
             - /etc/statefulstack/desired-state/check-logins.sh
             args:
-            - bash
-            - /etc/statefulstack/desired-state/reconcile.sh
+            - sh
+            - /etc/statefulstack/desired-state/run.sh
+            - /opt/statefulstack/kafka-client
+            - Reconcile
+            - /etc/statefulstack/
+            - /dev/termination-log
             env:
             - name: CLIENT_CONFIG
               value: |-
@@ -1742,18 +2142,21 @@ spec:
                 ssl.keystore.certificate.chain=${dir:/etc/statefulstack/members-tls:tls.crt}
                 ssl.truststore.type=PEM
                 ssl.truststore.certificates=${dir:/etc/statefulstack/members-tls:ca.crt}
-            - name: LOG_DIR
-              value: /tmp
+            - name: BOOTSTRAP_SERVERS
+              value: kafka-broker-100.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-101.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-102.kafka-broker-headless.production.svc.cluster.local:9097
             resources:
               limits:
                 memory: 512Mi
               requests:
                 cpu: 100m
-                ephemeral-storage: 64Mi
+                ephemeral-storage: 192Mi
                 memory: 512Mi
             volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: kafka-client
+              readOnly: true
+              mountPath: /opt/statefulstack/kafka-client
             - name: members-tls
               readOnly: true
               mountPath: /etc/statefulstack/members-tls
@@ -1775,6 +2178,9 @@ spec:
           - name: tmp
             emptyDir:
               sizeLimit: 64Mi
+          - name: kafka-client
+            emptyDir:
+              sizeLimit: 128Mi
           - name: members-tls
             secret:
               secretName: kafka-members

@@ -1968,7 +1968,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-1a830be6
+  name: shop-reconcile-26f62395
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -2012,7 +2012,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: "4bd688f51fa757cc21395f97dc9e1655bfbcde3f8dbba66f4b8a23d86a1604ec"
+          value: "6df07e74f0f4291ed7cb011ade8b14fda1ff153f5a5e67829e66f54292a9e3df"
         resources:
           limits:
             memory: 128Mi

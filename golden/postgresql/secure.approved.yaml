@@ -1528,7 +1528,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-54629dc1
+  name: shop-reconcile-c92aa48a
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -1572,7 +1572,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: a4a29292be6183f84e10a7565717a7a78c3f1d7461b9969110919cddb99632ae
+          value: "0aa51f92fd4b617d3a1a668cbd7191e9767bbba06d68e993b596428b7a0c07ac"
         resources:
           limits:
             memory: 128Mi

@@ -27,6 +27,7 @@ metadata:
   labels: {app.kubernetes.io/instance: kafka}
 data:
   declared: |
+    topic audit_log 3
     topic invoices 3 2
     topic orders 6
     topic prices 6

@@ -27,7 +27,8 @@ metadata:
   labels: {app.kubernetes.io/instance: kafka}
 data:
   declared: |
-    topic audit 3
+    certificate billing _certificate.billing.1
+    topic audit.log 3
     topic invoices 3 3
     topic orders 12
     config orders retention.ms -1

@@ -34,4 +34,4 @@ metadata:
   name: db-reconcile
   namespace: production
 data:
-  state.json: '{"extensions": []}'
+  state.json: '{"locales": {"a": {"name": "de-DE"}}, "extensions": []}'

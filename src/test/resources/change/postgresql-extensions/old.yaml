@@ -34,4 +34,4 @@ metadata:
   name: db-reconcile
   namespace: production
 data:
-  state.json: '{"extensions": [{"in": "a", "name": "vector"}, {"in": "a", "name": "pgaudit"}]}'
+  state.json: '{"logins": [{"database": "a"}], "extensions": [{"in": "a", "name": "vector"}, {"in": "a", "name": "pgaudit"}]}'

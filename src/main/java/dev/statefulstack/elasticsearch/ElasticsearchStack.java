@@ -492,7 +492,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected List<Rule> changeRules() {
-        return Rule.in(ElasticsearchChange.class, Scaling.class);
+        return new ElasticsearchChange().rules();
     }
 
     @Override

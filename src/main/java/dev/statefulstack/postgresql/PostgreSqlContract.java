@@ -53,10 +53,7 @@ final class PostgreSqlContract {
                 "lc_messages", otherThan("|C|C\\..*|POSIX|en.*"), "doctor and the Job recognize only English messages");
         contract.impairs(
                 "max_slot_wal_keep_size", "-1", "the slot of a stopped replica or consumer fills the primary's volume");
-        if (Extension.preloaded(settings.options()).matches("\\s*,.*|.*,\\s*(,.*)?")) {
-            contract.impairs(
-                    Extension.PRELOAD, ANY, "the list has a stray comma, so PostgreSQL loads none of the libraries");
-        }
+        
         if (settings.replicas() > 1 || settings.release() == null) {
             contract.impairs(
                     "password_encryption",
@@ -69,7 +66,7 @@ final class PostgreSqlContract {
         if (settings.backup() != null) {
             contract.impairs(
                     "archive_timeout", "0 *[a-z]*", "commits reach the backup store only when a WAL file is full");
-            contract.impairs("idle_session_timeout", otherThan("0 *[a-z]*"), "a backup fails if its copy takes longer");
+            
         } else if (!custom.containsKey("archive_command") && !custom.containsKey("archive_library")) {
             contract.impairs("archive_mode", ON + "|always", "nothing archives the WAL, so it fills the volume");
         }

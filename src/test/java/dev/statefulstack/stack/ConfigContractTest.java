@@ -83,8 +83,6 @@ class ConfigContractTest {
             valkey               | maxmemory                         | 3800mb        | 3800m         | exceeds | OOM-killed
             postgresql           | password_encryption               | md5           | scram-sha-256 | impairs | SCRAM
             postgresql max_connections=30 | superuser_reserved_connections    | 30            | 29            | breaks  | does not start
-            postgresql backup    | idle_session_timeout              | 90s           | 0             | impairs | backup
-            postgresql           | shared_preload_libraries          | auto_explain, | auto_explain  | impairs | comma
             postgresql           | shared_buffers                    | 500000        | 3GB           | memory  | 3906Mi
             postgresql work_mem=1GB | shared_buffers                    | 3GB           | 2GB           | memory  | work_mem +
             postgresql           | max_wal_size                      | 16384         | 4 GB          | exceeds | volume
@@ -174,10 +172,7 @@ class ConfigContractTest {
     }
 
     @Test
-    void aRelativeDiskLimitIsNotIgnoredSilently() {
-        assertThat(findings("rabbitmq", "disk_free_limit.relative", "4.0"))
-                .singleElement()
-                .asString()
-                .contains("RabbitMQ ignores it");
+    void aRelativeDiskLimitMustFitTheVolume() {
+        assertThat(findings("rabbitmq", "disk_free_limit.relative", "4.0")).singleElement().asString().contains("blocks all publishers"); assertThat(findings("rabbitmq", "disk_free_limit.relative", "1.0")).isEmpty();
     }
 }
