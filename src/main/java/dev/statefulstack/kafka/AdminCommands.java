@@ -22,8 +22,11 @@ import java.util.StringJoiner;
 final class AdminCommands {
     private static final String CLIENT_PROPERTIES = "/tmp/client.properties";
 
-    /** A tool would inherit the server's heap, and fail on the ports of its agents and JMX. */
-    private static final String SMALL_JVM = "KAFKA_OPTS= JMX_PORT= KAFKA_JMX_OPTS= KAFKA_HEAP_OPTS=-Xmx128m"
+    /**
+     * A tool would inherit the server's heap, and fail on the ports of its agents and JMX. Its heap grows only on demand, and may always
+     * reach 126 MiB. That is too little to describe 10,000 topics, so larger brokers allow more.
+     */
+    private static final String SMALL_JVM = "KAFKA_OPTS= JMX_PORT= KAFKA_JMX_OPTS= KAFKA_HEAP_OPTS=-XX:MaxRAMPercentage=15"
             + " KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' ";
 
     /** From this version on, all tools have {@code --command-config}, and warn about their former options. Source: KIP-1147. */

@@ -337,13 +337,13 @@ class KafkaNodesTest {
                 scenario.eventually(
                         "by itself, it only observes",
                         () -> assertThat(scenario.type(quorum)).containsPattern("(?m)^2\\s.*Observer"));
-                scenario.type("statefulstack replace kafka-2 -n production --repair --yes");
+                scenario.type("statefulstack replace kafka-2 -n production --delete-data --repair --yes");
             });
             // The others have a majority only with its vote.
             scenario.expecting(".*")
                     .stage(
                             "another one is replaced",
-                            () -> scenario.type("statefulstack replace kafka-1 -n production --yes"));
+                            () -> scenario.type("statefulstack replace kafka-1 -n production --delete-data --yes"));
             assertThat(scenario.type(quorum).lines())
                     .filteredOn(line -> line.contains("Follower"))
                     .hasSize(2);

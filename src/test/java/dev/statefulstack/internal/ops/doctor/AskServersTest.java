@@ -86,7 +86,7 @@ class AskServersTest {
     @Test
     void kafkaReportsItsQuorum() {
         AnyStack kafka = StatefulStack.kafka("kafka").namespace("production").replicas(3);
-        String program = "bash -c KAFKA_OPTS= JMX_PORT= KAFKA_JMX_OPTS= KAFKA_HEAP_OPTS=-Xmx128m"
+        String program = "bash -c KAFKA_OPTS= JMX_PORT= KAFKA_JMX_OPTS= KAFKA_HEAP_OPTS=-XX:MaxRAMPercentage=15"
                 + " KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1'"
                 + " /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-server localhost:9091 describe --replication";
         String good = """
