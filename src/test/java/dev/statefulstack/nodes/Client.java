@@ -13,7 +13,7 @@ public final class Client {
     static final String SHELL = """
             while IFS= read -r line; do
               if said=$(eval "$line" 2>&1 </dev/null); then word=ok; else word=failed; fi
-              echo "$word ${said//$'\\n'/ }"
+              echo "$word ${said//[$'\\r\\n']/ }"
             done
             """;
 
