@@ -107,6 +107,8 @@ clientConnection: {kubeconfig: $folder/kubeconfig}
 mode: nftables
 clusterCIDR: $(in_families 10.244.0.0/16 fd00:244::/32)
 hostnameOverride: node-0
+# It serves all nodes.
+nodePortAddresses: [$(in_families 0.0.0.0/0 '"::/0"')]
 conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeout: 0s}
 END
 server proxy cluster proxy --config=etc/proxy.yaml
