@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.apply.Options;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.plan.Backup;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +67,16 @@ class CassandraUpgradeTest {
         assertThat(racks(user)).allMatch(rack -> rack.contains(ON));
         assertThat(user.succeeds(applying(NEW))).contains("nothing changes");
         assertThat(user.fails(ROLLBACK)).contains("members-version-refused");
+    }
+
+    @Test
+    void theJobsOfBackupsEndAsDeclared() {
+        Backup store = Backup.toS3("s3://backups/shop", "s3");
+        Operator user = Operator.with(OLD.backup(store));
+
+        user.finishes(applying(NEW.backup(store)));
+
+        assertThat(user.succeeds(applying(NEW.backup(store)))).contains("nothing changes");
     }
 
     @Test

@@ -7,11 +7,17 @@ import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
 
-/** Replaces a word in manifests while they are applied. Both words consist of letters, digits and {@code .=-}. */
+/**
+ * Replaces a word in StatefulSets while they are applied. Jobs keep it, because no later apply could change their pods. Both words consist
+ * of letters, digits and {@code .=-}.
+ */
 @Internal
 public record Substitution(String word, String replacement) {
-    /** Returns a copy with the replacement in all values. */
+    /** Returns a copy with the replacement in all values, or any other kind as it is. */
     public Document in(Document document) {
+        if (!document.kind().equals("StatefulSet")) {
+            return document;
+        }
         return new Document(
                 (MapNode) in(document.root()), document.origin(), document.namespace(), document.kustomized());
     }
@@ -33,6 +39,6 @@ public record Substitution(String word, String replacement) {
 
     /** Returns the shell filter with the same effect. */
     String filter() {
-        return "sed " + KubectlText.word("s/" + word + "/" + replacement + "/g");
+        return "sed " + KubectlText.word("/^kind: StatefulSet/,/^---/s/" + word + "/" + replacement + "/g");
     }
 }
