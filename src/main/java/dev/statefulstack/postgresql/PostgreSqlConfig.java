@@ -186,8 +186,13 @@ final class PostgreSqlConfig {
             // A custom line with "host" would also accept clients without TLS.
             lines.add("hostnossl all,replication all all reject");
         }
+        String method = settings.release() == null ? "scram-sha-256" : "md5";
+        if (!own.isEmpty()) {
+            // Also without a pooler, so that adding one restarts no member.
+            lines.add(host + " postgres " + Pooler.USER + " all " + method);
+        }
         lines.addAll(own);
-        lines.add(host + " all all all " + (settings.release() == null ? "scram-sha-256" : "md5"));
+        lines.add(host + " all all all " + method);
         return lines;
     }
 

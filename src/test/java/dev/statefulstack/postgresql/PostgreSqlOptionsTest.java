@@ -119,6 +119,16 @@ class PostgreSqlOptionsTest {
     }
 
     @Test
+    void noCustomLineLocksOutThePooler() {
+        assertThat(SHOP.login("orders")
+                        .pooler()
+                        .hba("host all postgres,orders all md5")
+                        .hba("host all all all reject")
+                        .yaml())
+                .containsSubsequence("host postgres pooler:auth all scram-sha-256", "host all all all reject");
+    }
+
+    @Test
     void memoryAndDiskGiveTheParameters() {
         assertThat(SHOP.memory("8Gi")
                         .storage("100Gi")
