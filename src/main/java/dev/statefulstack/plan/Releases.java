@@ -117,7 +117,9 @@ public record Releases(
     }
 
     private @Nullable Version intermediateVersion(Version was, Version is) {
-        for (UpgradePath way : upgradePaths) {
+        // The latest one first: its source may make an earlier stop unnecessary.
+        for (int i = upgradePaths.size() - 1; i >= 0; i--) {
+            UpgradePath way = upgradePaths.get(i);
             if (!was.isAtLeast(way.to()) && is.isAtLeast(way.to()) && !was.isAtLeast(way.from())) {
                 Version earlier = intermediateVersion(was, way.from());
                 return earlier == null ? way.from() : earlier;

@@ -107,6 +107,22 @@ class ServerVersionsTest {
                 : endsRollback ? "flag" : change.has(Effect.FAILING) ? "risk" : "applies";
     }
 
+    @Test
+    void theSummaryHasTheVersionsOfDigests() {
+        String image = "example.com/broker";
+        assertThat(between(yaml("kafka", "4.3.1", image + digest(1)), yaml("kafka", "4.4.0", image + digest(2)))
+                        .stacks())
+                .extracting(StackLine::text)
+                .singleElement()
+                .asString()
+                .contains("Kafka 4.3.1 -> 4.4.0");
+    }
+
+    @Test
+    void aSkippedVersionNeedsOnlyOneStop() {
+        assertThat(between(yaml("elasticsearch", "8.15.0"), yaml("elasticsearch", "9.5.7")).steps()).anyMatch(step -> step.title().contains("to 8.19 first"));
+    }
+
     private static final String CHANGES = """
             kafka         | 3.9.2   | 4.4.0   | flag    | kafka-metadata-version
             kafka         | 4.4.0   | 3.9.1   | risk    | kafka-image-older

@@ -838,7 +838,15 @@ public final class SystemSpec implements ServerFacts {
                 return new Product(title, series == null ? version.text() : series.toString(), version.text());
             }
         }
-        return null;
+        Version declared = isStackMember(workload) ? version(workload) : null;
+        String name = workload.podLabels().getOrDefault(Labels.NAME, "");
+        return declared == null
+                ? null
+                : titles.stream()
+                        .filter(name::equalsIgnoreCase)
+                        .findFirst()
+                        .map(title -> new Product(title, declared.text(), declared.text()))
+                        .orElse(null);
     }
 
     /** Returns the {@linkplain ServerVersion version of the servers}; null where the manifest does not show it. */
