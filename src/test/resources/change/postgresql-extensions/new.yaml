@@ -34,4 +34,4 @@ metadata:
   name: db-reconcile
   namespace: production
 data:
-  state.json: '{"locales": {"a": {"name": "de-DE"}}, "extensions": []}'
+  state.json: '{"logins": [{"database": "a"}], "locales": {"a": {"name": "de-DE"}}, "extensions": []}'

@@ -101,7 +101,7 @@ final class EtcdHealth {
                                 "\"HashKV\"",
                                 EtcdHealth::hashes)
                         // It needs all members, and a large database takes longer than etcdctl waits.
-.optional());
+                        .optional());
             }
         }
         return questions;

@@ -26,8 +26,9 @@ final class AdminCommands {
      * A tool would inherit the server's heap, and fail on the ports of its agents and JMX. Its heap grows only on demand, and may always
      * reach 126 MiB. That is too little to describe 10,000 topics, so larger brokers allow more.
      */
-    private static final String SMALL_JVM = "KAFKA_OPTS= JMX_PORT= KAFKA_JMX_OPTS= KAFKA_HEAP_OPTS=-XX:MaxRAMPercentage=15"
-            + " KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' ";
+    private static final String SMALL_JVM =
+            "KAFKA_OPTS= JMX_PORT= KAFKA_JMX_OPTS= KAFKA_HEAP_OPTS=-XX:MaxRAMPercentage=15"
+                    + " KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' ";
 
     /** From this version on, all tools have {@code --command-config}, and warn about their former options. Source: KIP-1147. */
     private static final Version UNIFORM_OPTIONS = Version.of(4, 2, 0);

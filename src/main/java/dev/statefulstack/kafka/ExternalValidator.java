@@ -11,6 +11,7 @@ import dev.statefulstack.plan.PeerExpression;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.LoadBalancerRules;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
@@ -184,6 +185,11 @@ final class ExternalValidator extends ChecksBase {
                 add(ANNOTATION, "an annotation value contains half of a surrogate pair", "remove the broken character");
             } else if (problem != null) {
                 add(ANNOTATION, problem, "use {host}, {id} and {name}, and {{ for a brace");
+            } else if (entry.getKey().equals(LoadBalancerRules.PROXY_PROTOCOL)) {
+                add(
+                        LoadBalancerRules.UNFIT,
+                        "Kafka cannot read the header of the PROXY protocol",
+                        "remove the annotation");
             }
         }
     }

@@ -33,8 +33,11 @@ final class TopicChange {
             "kafka-topic-collides",
             "the removed topic stays, and Kafka refuses a name that differs from it only in dots and underscores",
             "statefulstack");
-    private static final Rule REVOKED = Rule.info("kafka-certificate-revoked", "the Job removes the certificate's ACLs, so its clients are denied at once, also on open connections", "statefulstack");
-private static final Rule MORE = Rule.info(
+    private static final Rule REVOKED = Rule.info(
+            "kafka-certificate-revoked",
+            "the Job removes the certificate's ACLs, so its clients are denied at once, also on open connections",
+            "statefulstack");
+    private static final Rule MORE = Rule.info(
             "kafka-partitions-added",
             "existing records stay where they are, so new records of a key can go to another partition and be read out of order",
             "Apache Kafka documentation: modifying topics");
@@ -168,7 +171,7 @@ private static final Rule MORE = Rule.info(
         report(Effect.IGNORED, COLLIDES, "not created: ", pairs, "use another name, or delete the old topic first");
     }
 
-        /** Older manifests declare no default, and give their internal topics the same one. */
+    /** Older manifests declare no default, and give their internal topics the same one. */
     private static String factor(KafkaOptions.Topic topic, Declarations declared, Server server) {
         String standard = declared.defaultFactor().isEmpty()
                 ? server.setting(ConfigKey.OFFSETS_FACTOR)

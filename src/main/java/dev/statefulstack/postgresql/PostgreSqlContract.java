@@ -1,6 +1,5 @@
 package dev.statefulstack.postgresql;
 
-import static dev.statefulstack.stack.ConfigContract.ANY;
 import static dev.statefulstack.stack.ConfigContract.Capacity.MEMORY;
 import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
 import static dev.statefulstack.stack.ConfigContract.above;
@@ -53,7 +52,7 @@ final class PostgreSqlContract {
                 "lc_messages", otherThan("|C|C\\..*|POSIX|en.*"), "doctor and the Job recognize only English messages");
         contract.impairs(
                 "max_slot_wal_keep_size", "-1", "the slot of a stopped replica or consumer fills the primary's volume");
-        
+
         if (settings.replicas() > 1 || settings.release() == null) {
             contract.impairs(
                     "password_encryption",
@@ -66,7 +65,7 @@ final class PostgreSqlContract {
         if (settings.backup() != null) {
             contract.impairs(
                     "archive_timeout", "0 *[a-z]*", "commits reach the backup store only when a WAL file is full");
-            
+
         } else if (!custom.containsKey("archive_command") && !custom.containsKey("archive_library")) {
             contract.impairs("archive_mode", ON + "|always", "nothing archives the WAL, so it fills the volume");
         }

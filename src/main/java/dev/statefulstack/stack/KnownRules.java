@@ -32,6 +32,7 @@ public final class KnownRules {
                 IssuerValidator.class,
                 SecurityValidator.class,
                 LoadBalancerValidator.class,
+                LoadBalancerRules.class,
                 ConfigContractValidator.class,
                 BackupValidator.class,
                 BackupCoverage.class,

@@ -1,5 +1,8 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.stack.LoadBalancerRules.AWS;
+import static dev.statefulstack.stack.LoadBalancerRules.UNFIT;
+
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.IpAddresses;
@@ -27,12 +30,7 @@ final class LoadBalancerValidator extends ChecksBase {
             "external-range-of-other-family",
             "the range admits no client, and some clouds then fail to create the load balancer",
             "statefulstack");
-    private static final Rule UNFIT = Rule.warning(
-            "external-annotation-unfit",
-            "the load balancer must pass TCP through unchanged, with the client's address",
-            "kubernetes-sigs/aws-load-balancer-controller docs/guide/service/annotations.md");
 
-    private static final String AWS = "service.beta.kubernetes.io/aws-load-balancer-";
     private static final String EXAMPLE = "write a range such as \"203.0.113.0/24\" or \"2001:db8::/32\"";
 
     private LoadBalancerValidator(Settings settings, Report report) {
@@ -112,7 +110,7 @@ final class LoadBalancerValidator extends ChecksBase {
                         "pass a key such as example.com/team, and a string");
             } else if (key.equals(Labels.EXTERNAL_HOST)) {
                 add(ILLEGAL, call, "the stack sets " + key + " to the host", "remove the annotation");
-            } else if (key.equals(AWS + "ssl-cert") || key.equals(AWS + "proxy-protocol")) {
+            } else if (key.equals(AWS + "ssl-cert") || key.equals(LoadBalancerRules.PROXY_PROTOCOL)) {
                 add(
                         UNFIT,
                         call,

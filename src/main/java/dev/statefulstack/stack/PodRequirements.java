@@ -26,7 +26,9 @@ final class PodRequirements {
             "requests.ephemeral-storage",
             "requests.storage",
             "persistentvolumeclaims",
-            "pods");
+            "pods",
+            "services.loadbalancers",
+            "services.nodeports");
 
     private final Inventory all;
     private final List<Requirement> found = new ArrayList<>();

@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
 /** Validates {@code secure()}, {@code insecure()} and the logins. */
 final class SecurityValidator extends ChecksBase {
     private static final Rule LOGIN = Rule.fatal(
-            "login-illegal", "the name is part of user names, permissions and the name of a Secret", "statefulstack");
+            "login-illegal",
+            "the server must be able to create the user and its permissions, and Kubernetes its Secret",
+            "statefulstack");
     private static final Rule GRANT_CASE = Rule.warning(
             "grant-case-differs",
             "login names are lower-case, so the grant may not cover that login's data",

@@ -2,22 +2,22 @@ package dev.statefulstack.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
-import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.StatefulStack;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.function.Supplier;
-import java.util.Set;
-import dev.statefulstack.internal.model.action.Operation;
-import java.util.Arrays;
+import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.action.Action;
-import java.lang.reflect.Proxy;
-import java.util.function.IntFunction;
 import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Operation;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -37,28 +37,45 @@ class LargeReassignmentTest {
     @Test
     void onlyTheReplicasOfTheLeavingBrokerAreCopied() {
         // As Kafka places them: the leaders in turn, and the followers at a distance that changes with each round.
-for (int i = 0; i < 100_000; i++) { int distance = 1 + i / BROKERS % (BROKERS - 2); replicas.add(List.of(i % BROKERS, (i + distance) % BROKERS, (i + distance + 1) % BROKERS)); }
-        String yaml = StatefulStack.kafka("kafka").namespace("shop").replicas(3).yaml().replace("replicas: 3", "replicas: " + BROKERS);
-        List<Server> sets = Snapshot.ofText("kafka.yaml", yaml).documents().stream().filter(each -> each.kind().equals("StatefulSet")).map(Server::nodeOf).toList();
+        for (int i = 0; i < 100_000; i++) {
+            int distance = 1 + i / BROKERS % (BROKERS - 2);
+            replicas.add(List.of(i % BROKERS, (i + distance) % BROKERS, (i + distance + 1) % BROKERS));
+        }
+        String yaml = StatefulStack.kafka("kafka")
+                .namespace("shop")
+                .replicas(3)
+                .yaml()
+                .replace("replicas: 3", "replicas: " + BROKERS);
+        List<Server> sets = Snapshot.ofText("kafka.yaml", yaml).documents().stream()
+                .filter(each -> each.kind().equals("StatefulSet"))
+                .map(Server::nodeOf)
+                .toList();
 
         Action drain = Reassignment.action(sets, List.of("kafka-99"), Map.of());
         ((Operation.Routine) drain.operation()).body().accept(console());
 
-        assertThat(replicas.stream().filter(each -> each.contains(99) || Set.copyOf(each).size() != 3).count()).isZero();
+        assertThat(replicas.stream()
+                        .filter(each -> each.contains(99) || Set.copyOf(each).size() != 3)
+                        .count())
+                .isZero();
         assertThat(copies).isEqualTo(3000);
         assertThat(notes.values()).containsOnly("");
     }
 
     private Console console() {
-        return (Console) Proxy.newProxyInstance(Console.class.getClassLoader(), new Class<?>[] {Console.class}, (proxy, method, arguments) -> switch (method.getName()) {
-            case "ask" -> answer((Operation.Exec) arguments[0]);
-            case "await" -> assertThat(((Supplier<?>) arguments[0]).get()).isEqualTo("");
-            case "recall" -> notes.getOrDefault(arguments[0], "");
-            case "remember" -> notes.put(arguments[0], arguments[1]);
-            case "throttle" -> Console.DEFAULT_THROTTLE;
-            case "say" -> null;
-            default -> throw new AssertionError(Arrays.toString(arguments));
-        });
+        return (Console) Proxy.newProxyInstance(
+                Console.class.getClassLoader(),
+                new Class<?>[] {Console.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "ask" -> answer((Operation.Exec) arguments[0]);
+                    case "await" ->
+                        assertThat(((Supplier<?>) arguments[0]).get()).isEqualTo("");
+                    case "recall" -> notes.getOrDefault(arguments[0], "");
+                    case "remember" -> notes.put(arguments[0], arguments[1]);
+                    case "throttle" -> Console.DEFAULT_THROTTLE;
+                    case "say" -> null;
+                    default -> throw new AssertionError(Arrays.toString(arguments));
+                });
     }
 
     private String answer(Operation.Exec exec) {
@@ -69,11 +86,16 @@ for (int i = 0; i < 100_000; i++) { int distance = 1 + i / BROKERS % (BROKERS - 
             case "kafka-log-dirs" -> {
                 String topics = exec.input().get(0);
                 assertThat(topics.length()).isLessThan(MAX_ARGUMENT);
-                assertThat(topics.split(",", -1).length * PER_TOPIC).as("partitions that fit its heap").isLessThan(40_000);
+                assertThat(topics.split(",", -1).length * PER_TOPIC)
+                        .as("partitions that fit its heap")
+                        .isLessThan(40_000);
                 yield "";
             }
             case "kafka-reassign-partitions" -> {
-                new ObjectMapper().readTree(exec.input().get(0)).path("partitions").forEach(this::move);
+                new ObjectMapper()
+                        .readTree(exec.input().get(0))
+                        .path("partitions")
+                        .forEach(this::move);
                 yield "Clearing broker-level throttles";
             }
             default -> "";
@@ -87,13 +109,16 @@ for (int i = 0; i < 100_000; i++) { int distance = 1 + i / BROKERS % (BROKERS - 
     private String describe(int index) {
         String topic = "Topic: " + index / PER_TOPIC;
         String ids = replicas.get(index).stream().map(String::valueOf).collect(Collectors.joining(","));
-        return (index % PER_TOPIC == 0 ? topic + "\tPartitionCount: " + PER_TOPIC + "\n" : "")
-                + topic + "\tPartition: " + index % PER_TOPIC + "\tLeader: " + replicas.get(index).get(0) + "\tReplicas: " + ids + "\tIsr: " + ids;
+        return (index % PER_TOPIC == 0 ? topic + "\tPartitionCount: " + PER_TOPIC + "\n" : "") + topic + "\tPartition: "
+                + index % PER_TOPIC + "\tLeader: " + replicas.get(index).get(0) + "\tReplicas: " + ids + "\tIsr: "
+                + ids;
     }
 
     private void move(JsonNode move) {
-        int index = Integer.parseInt(move.path("topic").asString()) * PER_TOPIC + move.path("partition").asInt();
-        List<Integer> next = move.path("replicas").valueStream().map(JsonNode::asInt).toList();
+        int index = Integer.parseInt(move.path("topic").asString()) * PER_TOPIC
+                + move.path("partition").asInt();
+        List<Integer> next =
+                move.path("replicas").valueStream().map(JsonNode::asInt).toList();
         List<Integer> former = replicas.set(index, next);
         copies += next.stream().filter(id -> !former.contains(id)).count();
     }

@@ -70,8 +70,11 @@ class TenantNodesTest {
             shop.edit(stack, stack + ".replicas(1)");
         }
         shop.edit(".synchronousReplication()", ".synchronousReplication()" + image + ".memory(\"512Mi\", \"1Gi\")");
-        shop.edit(".storage(\"100Gi\")", ".storage(\"100Gi\").icuLocale(\"orders\", \"de-DE\").connectionLimit(\"orders\", 40)" + ".loginAttribute(\"orders\", dev.statefulstack.postgresql.RoleAttribute.CREATEDB)");
-shop.edit(
+        shop.edit(
+                ".storage(\"100Gi\")",
+                ".storage(\"100Gi\").icuLocale(\"orders\", \"de-DE\").connectionLimit(\"orders\", 40)"
+                        + ".loginAttribute(\"orders\", dev.statefulstack.postgresql.RoleAttribute.CREATEDB)");
+        shop.edit(
                 ".secure()",
                 ".secure().requireNodeSpread().nodeSelectorIn(\"kubernetes.io/os\", \"linux\").defaultCpuLimit(\"2\")"
                         + ".editPods(pod -> pod.getMetadata().getAnnotations().put(\"owner\", \"shop\"))");
@@ -107,8 +110,9 @@ shop.edit(
         kubectl -n production wait job/resync --for=condition=Complete --timeout=5m
         kubectl -n production delete job/resync
         """);
-        assertThat(sql("db", "SELECT rolcreatedb, rolconnlimit, 'a' < 'B' FROM pg_roles WHERE rolname = 'orders'")).isEqualTo("t|40|t");
-// The policy is in force: without its rule, the store is out of reach.
+        assertThat(sql("db", "SELECT rolcreatedb, rolconnlimit, 'a' < 'B' FROM pg_roles WHERE rolname = 'orders'"))
+                .isEqualTo("t|40|t");
+        // The policy is in force: without its rule, the store is out of reach.
         String connect = "kubectl -n production exec db-0 -- timeout 5 bash -c ': <>/dev/tcp/" + api[0] + "/8333'";
         scenario.type("sed s/8333/8334/ egress.yaml | kubectl apply -f -");
         scenario.eventually(

@@ -50,7 +50,8 @@ class BackupScriptsTest {
                         document.kind().equals("ConfigMap") && document.name().endsWith("-backup"))
                 .findFirst()
                 .orElseThrow();
-        StringBuilder text = new StringBuilder("set -eu -o pipefail; tmp=$PWD\n"); text.append("postgres() { echo 'postgres (PostgreSQL) 18.6'; }\n");
+        StringBuilder text = new StringBuilder("set -eu -o pipefail; tmp=$PWD\n");
+        text.append("postgres() { echo 'postgres (PostgreSQL) 18.6'; }\n");
         String main = Nodes.text(scripts.root(), "data", "backup.sh");
         text.append(main, main.indexOf("say() {"), main.indexOf(". \"$here/catalog.sh\""));
         List.of("catalog.sh", "settings.sh", "system.sh")

@@ -173,6 +173,10 @@ class ConfigContractTest {
 
     @Test
     void aRelativeDiskLimitMustFitTheVolume() {
-        assertThat(findings("rabbitmq", "disk_free_limit.relative", "4.0")).singleElement().asString().contains("blocks all publishers"); assertThat(findings("rabbitmq", "disk_free_limit.relative", "1.0")).isEmpty();
+        assertThat(findings("rabbitmq", "disk_free_limit.relative", "4.0"))
+                .singleElement()
+                .asString()
+                .contains("blocks all publishers");
+        assertThat(findings("rabbitmq", "disk_free_limit.relative", "1.0")).isEmpty();
     }
 }

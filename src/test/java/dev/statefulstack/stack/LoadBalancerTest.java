@@ -98,6 +98,14 @@ class LoadBalancerTest {
                         "kafka-external-class-illegal",
                         "only load balancers"),
                 BadInput.warning(
+                        StatefulStack.kafka("kafka")
+                                .namespace("shop")
+                                .secure()
+                                .external(ExternalAccess.loadBalancers("b-{id}.example.com")
+                                        .annotation(AWS + "proxy-protocol", "*")),
+                        "external-annotation-unfit",
+                        "PROXY"),
+                BadInput.warning(
                         MQ.external(PUBLIC.annotation(AWS + "nlb-target-type", "ip")),
                         "external-annotation-unfit",
                         "preserve_client_ip"),

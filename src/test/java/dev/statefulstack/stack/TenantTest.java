@@ -83,6 +83,7 @@ class TenantTest {
                         egress(BASIC + ", {" + OUTSIDE + ", ports: [{port: 6443}]}"),
                         "policy-blocks-egress: .*port 9000.*"),
                 arguments(egress(BASIC + ", {" + OUTSIDE + "}"), ""),
+                arguments(egress(BASIC.replace("UDP", "TCP")), "(?s).*UDP and TCP port 53.*"),
                 arguments(egress("{ports: [{port: 53}]}"), "(?s).*Job shop/db-.* reach the Service shop/db.*"),
                 arguments(
                         egress(BASIC)
@@ -155,6 +156,15 @@ class TenantTest {
                 .extracting(Requirement::name)
                 .anyMatch(name -> name.startsWith("the Service infra/lock"))
                 .noneMatch(name -> name.contains("API"));
+    }
+
+    @Test
+    void aLoadBalancerNeedsANodePortToo() {
+        PostgreSqlStack exposed = DB.secure().external("db.example.com", "192.0.2.0/24");
+
+        assertThat(requirements(exposed, Kind.QUOTA).get(0).value())
+                .endsWith("services.loadbalancers=1,services.nodeports=1");
+        assertThat(warnings(exposed, quota("services.nodeports: 0"))).contains("quota-exceeded");
     }
 
     @Test

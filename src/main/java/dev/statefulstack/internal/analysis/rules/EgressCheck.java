@@ -55,7 +55,7 @@ final class EgressCheck implements ManifestCheck {
     private static String fix(Egress destination) {
         return "add an egress rule "
                 + switch (destination.kind()) {
-                    case DNS -> "for port 53 to the pods k8s-app=kube-dns in the namespace kube-system";
+                    case DNS -> "for UDP and TCP port 53 to the pods k8s-app=kube-dns in the namespace kube-system";
                     case API_SERVER ->
                         "with an ipBlock for the addresses and the port that this lists: kubectl -n default get endpointslice kubernetes";
                     case SERVICE -> "to its pods in the namespace " + destination.namespace();

@@ -26,7 +26,8 @@ public record HealthCheck(
         Pattern answer,
         Function<String, List<Fact>> facts,
         List<String> typed,
-        boolean isSlow, boolean isOptional) {
+        boolean isSlow,
+        boolean isOptional) {
     /** The messages of runc and crun, and those of shells, env and timeout. */
     private static final String NO_TOOL = "executable file (`.*` )?not found|exec: .*: no such file or directory"
             + "|(?m)^(\\S*sh|env|timeout): .*(not found|No such file or directory)$";
@@ -49,7 +50,9 @@ public record HealthCheck(
                     String what = problem.apply(text);
                     return what.isEmpty() ? List.of() : List.of(Fact.degraded(what));
                 },
-                List.of(), false, false);
+                List.of(),
+                false,
+                false);
     }
 
     /** For answers that prove any number of facts. */
@@ -65,10 +68,13 @@ public record HealthCheck(
 
     /** Marks a program that {@linkplain #isSlow takes seconds to start}. */
     public HealthCheck slow() {
-        return new HealthCheck(container, program, answer, facts, typed, true, isOptional); }
+        return new HealthCheck(container, program, answer, facts, typed, true, isOptional);
+    }
 
-/** Marks a check that only adds to the others, and whose program may fail in a healthy member. */
-public HealthCheck optional() { return new HealthCheck(container, program, answer, facts, typed, isSlow, true).unlessToolFails(); }
+    /** Marks a check that only adds to the others, and whose program may fail in a healthy member. */
+    public HealthCheck optional() {
+        return new HealthCheck(container, program, answer, facts, typed, isSlow, true).unlessToolFails();
+    }
 
     /** Whether an error says that the image lacks the program. */
     public static boolean isMissingTool(String error) {
@@ -85,7 +91,9 @@ public HealthCheck optional() { return new HealthCheck(container, program, answe
                 program,
                 Pattern.compile("(?:" + answer.pattern() + ")|(?:" + error + ")"),
                 text -> answer.matcher(text).find() ? facts.apply(text) : List.of(Fact.unchecked()),
-                typed, isSlow, isOptional);
+                typed,
+                isSlow,
+                isOptional);
     }
 
     /** The same for an image without the program. */

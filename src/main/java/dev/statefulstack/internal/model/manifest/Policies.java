@@ -147,10 +147,16 @@ public final class Policies {
 
     /** A policy sees the port behind a Service, which can be any. */
     private boolean mayOpen(MapNode rule, Egress destination) {
+        List<MapNode> ports = Nodes.maps(rule, "ports");
+        // Resolvers ask by UDP first, and a rule's default is TCP.
+        if (destination.kind() == Egress.Kind.DNS
+                && !ports.isEmpty()
+                && ports.stream().noneMatch(each -> Nodes.text(each, "protocol").equals("UDP"))) {
+            return false;
+        }
         if (destination.kind() == Egress.Kind.DNS || destination.kind() == Egress.Kind.EXTERNAL) {
             return opens(rule, destination.port());
         }
-        List<MapNode> ports = Nodes.maps(rule, "ports");
         return ports.isEmpty()
                 || ports.stream()
                         .anyMatch(each -> each.get("endPort") != null

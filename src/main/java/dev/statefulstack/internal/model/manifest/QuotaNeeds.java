@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the manifests of one namespace need from its ResourceQuota. Pods of other kinds, such as DaemonSets, are not counted.
@@ -46,16 +47,24 @@ public record QuotaNeeds(QuotaUsage steady, Map<Document, QuotaUsage> temporary,
         return switch (document.kind()) {
             case "PersistentVolumeClaim" -> QuotaUsage.ofClaim(document);
             case "ConfigMap" -> QuotaUsage.one("configmaps");
-            case "Service" ->
-                QuotaUsage.one("services")
-                        .plus(
-                                Nodes.text(document.root(), "spec", "type").equals("LoadBalancer")
-                                        ? QuotaUsage.one("services.loadbalancers")
-                                        : QuotaUsage.NONE);
+            case "Service" -> ofService(document.root().get("spec"));
             case "StatefulSet", "Deployment", "Job", "CronJob" ->
                 QuotaUsage.one("count/" + document.kind().toLowerCase(Locale.ROOT) + "s." + document.group());
             default -> QuotaUsage.NONE;
         };
+    }
+
+    private static QuotaUsage ofService(@Nullable Node spec) {
+        boolean isBalanced = Nodes.text(spec, "type").equals("LoadBalancer");
+        boolean allocatesPorts = Nodes.text(spec, "type").equals("NodePort")
+                || (isBalanced
+                        && !Nodes.text(spec, "allocateLoadBalancerNodePorts").equals("false"));
+        long nodePorts = Nodes.maps(spec, "ports").stream()
+                .filter(port -> allocatesPorts || port.get("nodePort") != null)
+                .count();
+        return QuotaUsage.one("services")
+                .plus(QuotaUsage.one("services.loadbalancers").times(isBalanced ? 1 : 0))
+                .plus(QuotaUsage.one("services.nodeports").times((int) nodePorts));
     }
 
     /** Returns the additional pods without which a rollout cannot advance: one, unless it may stop an old pod first. */

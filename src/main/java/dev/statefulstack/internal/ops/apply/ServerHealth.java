@@ -55,8 +55,9 @@ final class ServerHealth {
             Kube.Result result = results.get(i);
             String answer = result.out() + result.err();
             // The settings of a third-party server are unknown, so a check that cannot work there is like none.
-            boolean isOptional = query.check().isOptional() ||
-                    scope == Guard.Scope.ROTATING || !query.set().document().isGenerated();
+            boolean isOptional = query.check().isOptional()
+                    || scope == Guard.Scope.ROTATING
+                    || !query.set().document().isGenerated();
             boolean isAnswered = query.check().isAnsweredBy(answer);
             // kubectl's own errors quote the command, in which the pattern may occur.
             if (result.isUnfinished()

@@ -66,7 +66,7 @@ class HealthGateTest {
                 .answers("pod/etcd", ok(pods("etcd", pods)))
                 .answers("endpoint status", ok("[{\"Status\": {\"leader\": 1}}]"))
                 // As with a large database, or while a member is replaced.
-.answers("hashkv", error("Error: context deadline exceeded\ncommand terminated with exit code 1"))
+                .answers("hashkv", error("Error: context deadline exceeded\ncommand terminated with exit code 1"))
                 .answers(" exec ", ok("is healthy"));
 
         String message = blockage(plan, step, cluster, isRepair);
