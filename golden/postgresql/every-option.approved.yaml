@@ -84,7 +84,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-8e85b710ae
+  name: shop-config-7fc6e69a86
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -489,6 +489,7 @@ data:
             "local all,replication all trust",
             "hostssl replication,postgres standby all scram-sha-256",
             "hostnossl all,replication all all reject",
+            "hostssl postgres pooler:auth all scram-sha-256",
             "host orders reports all reject",
             "hostssl all all all scram-sha-256"
           ],
@@ -661,7 +662,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "8e85b710ae2a7d19b41d041d25eadfd5d6063fb8b5f384ad44ceac85fbb82eca"
+        statefulstack.dev/config-checksum: "7fc6e69a865dc33518c7f42d73db123dd3cb01089f8cdc44462606ae0dbc99c1"
     spec:
       terminationGracePeriodSeconds: 120
       serviceAccountName: shop
@@ -786,7 +787,7 @@ spec:
           sizeLimit: 8Gi
       - name: config
         configMap:
-          name: shop-config-8e85b710ae
+          name: shop-config-7fc6e69a86
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls

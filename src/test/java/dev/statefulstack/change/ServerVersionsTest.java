@@ -120,7 +120,9 @@ class ServerVersionsTest {
 
     @Test
     void aSkippedVersionNeedsOnlyOneStop() {
-        assertThat(between(yaml("elasticsearch", "8.15.0"), yaml("elasticsearch", "9.5.7")).steps()).anyMatch(step -> step.title().contains("to 8.19 first"));
+        assertThat(between(yaml("elasticsearch", "8.15.0"), yaml("elasticsearch", "9.5.7"))
+                        .steps())
+                .anyMatch(step -> step.title().contains("to 8.19 first"));
     }
 
     private static final String CHANGES = """

@@ -86,6 +86,8 @@ class OldJournalsTest {
         user.succeeds(Operator.applying(ZK));
         assertThat(user.finishes(Operator.applying(db.annotation("example.com/other", "bytes"))))
                 .containsSubsequence("continues at step 5", "vacuumdb", "applied");
+        assertThat(user.succeeds(Operator.applying(db.annotation("example.com/other", "bytes"))))
+                .contains("nothing changes");
     }
 
     @Test

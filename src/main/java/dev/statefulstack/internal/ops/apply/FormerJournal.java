@@ -103,6 +103,13 @@ final class FormerJournal {
         List<Document> manifests = target.documents().stream()
                 .filter(each -> owners.of(each).isEmpty() || owners.isIn(each, stacks))
                 .toList();
+        return convert(comparer, key, objects, manifests, accepted)
+                .or(() -> convert(comparer, key, objects, FormerConfig.in(manifests, objects.documents()), accepted));
+    }
+
+    private Optional<List<Journal.Entry>> convert(
+            Comparer comparer, SigningKey key, Snapshot objects, List<Document> manifests, Set<String> accepted) {
+        Target target = survey.target();
         boolean prunes = manifests.stream().allMatch(each -> Snapshots.isWhole(target.manifests(), each));
         for (boolean hasFormerSteps : List.of(false, true)) {
             for (boolean isWhole : List.of(prunes, !prunes)) {

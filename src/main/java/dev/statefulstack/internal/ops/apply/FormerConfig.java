@@ -1,0 +1,64 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives manifests the configuration files that their servers had when an older CLI began an operation. This version may generate other
+ * files, which a major upgrade does not accept beside its image. They follow in a rolling update when the operation has finished.
+ */
+final class FormerConfig {
+    private FormerConfig() {}
+
+    /** @param baseline the live objects before the operation */
+    static List<Document> in(List<Document> manifests, List<Document> baseline) {
+        List<Document> result = new ArrayList<>();
+        for (Document manifest : manifests) {
+            Document live = manifest.kind().equals("StatefulSet") && manifest.isGenerated()
+                    ? Footprint.find(baseline, manifest).orElse(null)
+                    : null;
+            if (live == null) {
+                result.add(manifest);
+                continue;
+            }
+            Document former = AppliedManifest.asManifest(live);
+            for (MapNode volume : new Workload(former).volumes()) {
+                baseline.stream()
+                        .filter(each -> each.kind().equals("ConfigMap")
+                                && each.stackId().equals(live.stackId())
+                                && each.name().equals(Nodes.text(volume, "configMap", "name")))
+                        .filter(each -> Footprint.find(manifests, each).isEmpty()
+                                && Footprint.find(result, each).isEmpty())
+                        .findFirst()
+                        .ifPresent(each -> result.add(beside(
+                                manifest, AppliedManifest.asManifest(each).root())));
+            }
+            MapNode root = copy(former.root(), manifest.root(), List.of("spec", "template", "spec", "volumes"));
+            result.add(beside(
+                    manifest, copy(former.root(), root, List.of("spec", "template", "metadata", "annotations"))));
+        }
+        return result;
+    }
+
+    private static Document beside(Document manifest, MapNode root) {
+        return new Document(root, manifest.origin(), manifest.namespace(), manifest.kustomized());
+    }
+
+    /** Returns the target with the source's value at the path. */
+    private static MapNode copy(@Nullable Node source, MapNode target, List<String> path) {
+        String key = path.get(0);
+        Node value = Nodes.find(source, key);
+        return target.with(
+                key,
+                path.size() > 1 && target.get(key) instanceof MapNode inner
+                        ? copy(value, inner, path.subList(1, path.size()))
+                        : value);
+    }
+}
