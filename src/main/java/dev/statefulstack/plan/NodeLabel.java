@@ -25,7 +25,7 @@ public record NodeLabel(String key, Match match, List<String> values) {
     }
 
     /** Returns null if an argument is null. */
-    public static @Nullable NodeLabel of(@Nullable String key, Match match, String @Nullable ... values) {
+    public static @Nullable NodeLabel of(@Nullable String key, Match match, String... values) {
         return key == null || values == null || Arrays.asList(values).contains(null)
                 ? null
                 : new NodeLabel(key, match, List.copyOf(new TreeSet<>(List.of(values))));

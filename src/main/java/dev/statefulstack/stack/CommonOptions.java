@@ -151,7 +151,7 @@ final class CommonOptions {
     }
 
     /** Returns the arguments of a call with a key and any number of values. */
-    static @Nullable Object[] arguments(@Nullable String key, String @Nullable [] values) {
+    static @Nullable Object[] arguments(@Nullable String key, String[] values) {
         List<@Nullable Object> all = new ArrayList<>();
         all.add(key);
         all.addAll(values == null ? Collections.singletonList(null) : Arrays.asList(values));

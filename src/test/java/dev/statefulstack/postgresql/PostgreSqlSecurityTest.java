@@ -77,7 +77,10 @@ class PostgreSqlSecurityTest {
 
         assertThat(warnings(stack)).isEmpty();
         assertThat(stack.yaml().replaceAll("\\s", ""))
-                .contains("\"grants\":[[\"Stock\",\"read\"]]", "\"databases\":[\"Stock\"]", "\"closesAll\":true");
+                .contains(
+                        "\"grants\":[[\"Stock\",\"read\"]]",
+                        "\"databases\":{\"Stock\":\"stock\"}",
+                        "\"closesAll\":true");
     }
 
     @Test
