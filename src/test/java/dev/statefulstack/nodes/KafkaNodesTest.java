@@ -331,6 +331,7 @@ class KafkaNodesTest {
         String quorum = shell + "kafka-metadata-quorum.sh describe --replication";
         try (Scenario scenario = new Scenario("kafka")) {
             start(scenario, THREE.yaml());
+            scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
             scenario.type(shell + "kafka-features.sh upgrade --feature kraft.version=1");
             scenario.expecting(".*").stage("a controller loses its disk, and is replaced", () -> {
                 scenario.deleteDisk("kafka-2");
