@@ -2,7 +2,6 @@ package dev.statefulstack.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.stack.StackBase;
@@ -10,11 +9,11 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,29 +62,33 @@ class RandomStacksTest {
     @Test
     @Tag("exhaustive")
     void everyOptionIsInAStackThatIsWritten() throws ClassNotFoundException {
-        Set<Method> written = new HashSet<>();
+        Map<Method, Set<Method>> bySystem = new LinkedHashMap<>();
         Set<Method> missing = new LinkedHashSet<>();
-        // Applications come last, because they refuse some shared options, such as storage.
-        List<Method> systems = new ArrayList<>(RandomStack.systems());
-        systems.sort(Comparator.comparing(system -> system.getReturnType() == ApplicationStack.class));
-        for (Method system : systems) {
-            Set<Method> unseen = options(system);
-            unseen.removeAll(written);
-            for (long seed = 0; seed < MOST_SEEDS && !unseen.isEmpty(); seed++) {
-                RandomStack begun = RandomStack.of(system, seed);
-                for (Method option : unseen) {
-                    RandomStack stack = written.contains(option) ? begun : begun.towards(option, seed);
-                    if (stack.isEmitted()) {
-                        stack.calls().stream().flatMap(Call::methods).forEach(written::add);
-                    }
+        for (Method system : RandomStack.systems()) {
+            bySystem.put(system, options(system));
+            missing.addAll(bySystem.get(system));
+        }
+        // The systems take turns, because some refuse a shared option, such as storage or a grant by prefix.
+        for (long seed = 0; seed < MOST_SEEDS && !missing.isEmpty(); seed++) {
+            for (var system : bySystem.entrySet()) {
+                system.getValue().retainAll(missing);
+                if (!system.getValue().isEmpty()) {
+                    tryOptions(RandomStack.of(system.getKey(), seed), system.getValue(), seed, missing);
                 }
-                unseen.removeAll(written);
             }
-            missing.addAll(unseen);
         }
         assertThat(missing)
                 .as("options that no random stack has; say in arguments.yaml what fits their parameters")
                 .isEmpty();
+    }
+
+    private static void tryOptions(RandomStack begun, Set<Method> options, long seed, Set<Method> missing) {
+        for (Method option : options) {
+            RandomStack stack = missing.contains(option) ? begun.towards(option, seed) : begun;
+            if (stack.isEmitted()) {
+                stack.calls().stream().flatMap(Call::methods).forEach(missing::remove);
+            }
+        }
     }
 
     /** Every method that describes a stack of the system, or something that is given to one. */
