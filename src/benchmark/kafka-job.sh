@@ -48,7 +48,7 @@ measure() {
   "$work/kafka-topics" --bootstrap-server "$BOOTSTRAP_SERVERS" --list >/dev/null
   JAVA_TOOL_OPTIONS=-XX:MaxRAM=512m command time -a -o "$work/results" -f "$1 %e %M" "${@:3}" >/dev/null
   kill -9 "$broker"
-  wait "$broker" || true
+  wait "$broker" 2>/dev/null || true
   broker=''
   rm -r "$work/data"
 }
