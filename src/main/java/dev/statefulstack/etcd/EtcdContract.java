@@ -39,7 +39,7 @@ final class EtcdContract {
                     "unsafe-no-fsync",
                     ON,
                     "a member forgets votes and acknowledged writes when its Kubernetes node fails");
-            if (settings.security().hasSecureCredentials()) {
+            if (EtcdSecurityMode.of(settings.security()).hasPeerTls()) {
                 contract.impairs(
                         "peer-cert-allowed-(cn|hostname)",
                         ".+",
