@@ -58,7 +58,7 @@ final class UpgradeRun {
 
     void rollBackHalfway() {
         scenario.file("manifests.yaml", path.yaml(path.newer()));
-        scenario.expecting("the update strategy has the partition 2")
+        scenario.expecting("2 of 3 pods run an old revision")
                 .stage("half of the upgrade, and its rollback", () -> {
                     if (path.stack() instanceof PostgreSqlStack) {
                         stopAfterPgUpgrade();
