@@ -58,15 +58,14 @@ final class UpgradeRun {
 
     void rollBackHalfway() {
         scenario.file("manifests.yaml", path.yaml(path.newer()));
-        scenario.expecting("2 of 3 pods run an old revision")
-                .stage("half of the upgrade, and its rollback", () -> {
-                    if (path.stack() instanceof PostgreSqlStack) {
-                        stopAfterPgUpgrade();
-                    } else {
-                        stopAfterOneMember();
-                    }
-                    apply(path.older(), ACCEPT_DOWNGRADE);
-                });
+        scenario.expecting("2 of 3 pods run an old revision").stage("half of the upgrade, and its rollback", () -> {
+            if (path.stack() instanceof PostgreSqlStack) {
+                stopAfterPgUpgrade();
+            } else {
+                stopAfterOneMember();
+            }
+            apply(path.older(), ACCEPT_DOWNGRADE);
+        });
     }
 
     private void stopAfterPgUpgrade() {
@@ -112,7 +111,8 @@ final class UpgradeRun {
         if (path.stack() instanceof PostgreSqlStack) {
             // Each major version has its own history.
             assertThat(list).contains("version " + series + ", WAL");
-            return BackupRun.printedCall(list.substring(list.indexOf("version " + series + ", WAL")));
+            return BackupRun.printedCall(list.substring(list.indexOf("version " + series + ", WAL"))
+                    .replace("restore this history:", "restore:"));
         }
         String rows = list.lines()
                 .filter(line -> line.matches(".*B +" + Pattern.quote(series) + " .*kept until.*"))
