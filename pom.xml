@@ -818,6 +818,7 @@
                 <include>dev/statefulstack/change/Verdict.java</include>
                 <include>dev/statefulstack/check/Finding.java</include>
                 <include>dev/statefulstack/check/Severity.java</include>
+                <include>dev/statefulstack/connect/KafkaConnectStack.java</include>
                 <include>dev/statefulstack/custom/CustomStack.java</include>
                 <include>dev/statefulstack/deployment/DeploymentStack.java</include>
                 <include>dev/statefulstack/elasticsearch/ElasticsearchImage.java</include>

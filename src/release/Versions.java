@@ -66,6 +66,7 @@ class Versions {
         List<Path> files = new ArrayList<>(List.of(
                 Path.of("golden/etcd/backed-up-and-restored.approved.yaml"),
                 Path.of("golden/kafka/topics.approved.yaml"),
+                Path.of("golden/connect/every-option.approved.yaml"),
                 Path.of("golden/valkey/proxies.approved.yaml")));
         try (var monitored = Files.newDirectoryStream(Path.of("golden/monitoring"), "*.approved.yaml")) {
             monitored.forEach(files::add);

@@ -98,6 +98,7 @@ nav:
       - Uninstall a stack: uninstall.md
   - Systems:
       - Kafka: kafka.md
+      - Kafka Connect: connect.md
       - PostgreSQL: postgresql.md
       - "PostgreSQL: major upgrade": postgresql-upgrade.md
       - "PostgreSQL: undo a mistake": postgresql-recovery.md

@@ -291,7 +291,7 @@ def main():
         os.execvp("patroni", ["patroni", str(CONFIG)])
     if os.fork():
         supervise(patroni)
-    watcher = Watcher(patroni, secrets, is_shared, gate)
+    watcher = Watcher(patroni, secrets, is_shared, gate)@{start-slots}
     while True:
         time.sleep(2)
         attempt(watcher.watch)

@@ -16,6 +16,7 @@
     <module>kafka-4.3</module>
     <module>kafka-3.9</module>
     <module>kafka-admin</module>
+    <module>kafka-connect</module>
     <module>cassandra-5.0</module>
     <module>cassandra-4.1</module>
     <module>clients</module>

@@ -2,6 +2,7 @@ package dev.statefulstack;
 
 import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.cassandra.CassandraStack;
+import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.deployment.DeploymentStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
@@ -37,6 +38,11 @@ public final class StatefulStack {
     /** Creates an Apache Kafka cluster in KRaft mode. The client Service and the StatefulSet get this name. */
     public static KafkaStack kafka(String name) {
         return KafkaStack.named(name);
+    }
+
+    /** Creates Kafka Connect workers, which capture PostgreSQL's changes, mirror Kafka, or run any other connector. */
+    public static KafkaConnectStack kafkaConnect(String name) {
+        return KafkaConnectStack.named(name);
     }
 
     /** Creates an Apache Cassandra cluster. The client Service gets this name, and so does the StatefulSet unless you add racks. */

@@ -313,6 +313,24 @@ class ArchitectureTest {
             "custom",
             "adopt");
 
+    /** Connect joins two systems, and its API speaks JSON. */
+    @ArchTest
+    static final ArchRule connectKnowsKafkaAndPostgreSql = onlyUses(
+            "connect",
+            "kafka",
+            "postgresql",
+            "health",
+            "monitoring",
+            "yaml",
+            "stack",
+            "plan",
+            "rules",
+            "manifest",
+            "check",
+            "change",
+            "tree",
+            "system");
+
     /** RabbitMQ's definitions are JSON. */
     @ArchTest
     static final ArchRule rabbitMqReadsTextToo = onlyUses(
@@ -338,7 +356,8 @@ class ArchitectureTest {
             .that(new DescribedPredicate<JavaClass>("belong to a system") {
                 @Override
                 public boolean test(JavaClass type) {
-                    return isOfSystem(type) && !Set.of("postgresql", "rabbitmq").contains(leaf(type));
+                    return isOfSystem(type)
+                            && !Set.of("postgresql", "rabbitmq", "connect").contains(leaf(type));
                 }
             })
             .should(new OnlyUse(Set.of(

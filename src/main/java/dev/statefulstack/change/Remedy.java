@@ -337,7 +337,7 @@ public final class Remedy {
     }
 
     /** Applying the object deletes data by itself. */
-    Remedy deletingData() {
+    public Remedy deletingData() {
         deletesData = true;
         return this;
     }

@@ -39,8 +39,12 @@ final class ScaleChange {
         Difference difference = differences.get(0);
         if (set.stops() || set.starts()) {
             StopAndStart change = new StopAndStart(set, subject.versions());
-            boolean isKnown = systems.stream().anyMatch(system -> system.owns(set.before()));
-            report(subject, difference, set, set.stops() ? change.stop(isKnown) : change.start());
+
+            report(
+                    subject,
+                    difference,
+                    set,
+                    set.stops() ? change.stop(StackSystems.storesData(set.before(), systems)) : change.start());
             return;
         }
         boolean known = false;

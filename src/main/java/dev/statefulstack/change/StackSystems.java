@@ -29,6 +29,12 @@ public record StackSystems(Map<String, Administration> byLabel) implements Syste
         return null;
     }
 
+    /** Returns whether the pods are known to store data. */
+    static boolean storesData(Workload set, List<SystemComparison> systems) {
+        Administration stack = of(set, systems);
+        return (stack == null || stack.storesData()) && systems.stream().anyMatch(system -> system.owns(set));
+    }
+
     @Override
     public boolean owns(Workload set) {
         return false;

@@ -53,7 +53,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     private static final String SAME_MEMBERS = "the same members start again";
 
-    ScaleContract stop(boolean isKnownSystem) {
+    ScaleContract stop(boolean storesData) {
         Workload before = set.before();
         if (set.isClaimDeleted() && !before.claimTemplates().isEmpty()) {
             return new ScaleContract(
@@ -84,7 +84,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
         List<String> lines = new ArrayList<>();
         lines.add("this is downtime; no member is removed, so start it again with "
                 + Counts.of(before.replicas(), "replica"));
-        if (isKnownSystem && !before.hasPersistentVolumes()) {
+        if (storesData && !before.hasPersistentVolumes()) {
             lines.add("the pods have no persistent volume, so their data is lost");
             remedy.deletingData();
         }

@@ -101,7 +101,8 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
         List<Action> actions = new ArrayList<>();
         for (StatefulSetPair set : sets) {
             Workload old = set.before();
-            boolean losesData = old.hasPersistentVolumes() ? old.losesVolumesWhenScaled() : isServer(old);
+            boolean losesData =
+                    old.hasPersistentVolumes() ? old.losesVolumesWhenScaled() : StackSystems.storesData(old, systems);
             actions.add(
                     losesData
                             ? Actions.scale(old, 0).deletingData()

@@ -36,6 +36,17 @@ public final class Verdicts {
         Groups.add(byStack, verdict.stackId(), verdict);
     }
 
+    /** Returns whether the general rules have found that this workload's pods are replaced. */
+    public boolean restarts(Pair workload) {
+        return of(workload.document().stackId()).stream()
+                .anyMatch(each -> each.effect() == Effect.ROLLS
+                        && each.spot()
+                                .object()
+                                .document()
+                                .key()
+                                .equals(workload.document().key()));
+    }
+
     /** Returns those about the objects of one stack. */
     List<Verdict> of(String stack) {
         return List.copyOf(byStack.getOrDefault(stack, List.of()));

@@ -78,6 +78,11 @@ final class Declarations {
                     all.grants.add(line(login, grant));
                 }
             }
+            options.values(MirrorAccess.OPTION).stream()
+                    .flatMap(each -> each.lines().stream())
+                    .distinct()
+                    .sorted()
+                    .forEach(all.grants::add);
         }
         return all;
     }

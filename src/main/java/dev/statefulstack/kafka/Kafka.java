@@ -33,6 +33,9 @@ public final class Kafka {
         private Rules() {}
     }
 
+    /** The system's name in the labels of Connect's workers, which run Kafka's image and are no brokers. */
+    public static final String CONNECT = "kafka-connect";
+
     public static final SystemSpec SPEC = SystemSpec.of("kafka", "kafka", "kafka-native", "cp-kafka")
             .titles("Kafka")
             .releases(KafkaImage.RELEASES)

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -42,7 +43,9 @@ final class Server extends ServerContainer {
         for (Workload set : Workload.statefulSetsIn(documents)) {
             for (MapNode container : set.containers()) {
                 if (Nodes.text(container, "name").equals(KafkaPlanner.CONTAINER)
-                        || (set.document().isFromFile() && Kafka.isKnownImage(container))) {
+                        || (set.document().isFromFile()
+                                && Kafka.isKnownImage(container)
+                                && !Kafka.CONNECT.equals(set.podLabels().get(Labels.NAME)))) {
                     servers.add(new Server(set, container));
                 }
             }

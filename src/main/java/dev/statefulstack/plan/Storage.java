@@ -124,13 +124,14 @@ public record Storage(
      * A read-only directory with files of another image, copied there before the member starts. The image needs the
      * command {@code cp}.
      *
-     * @param file absolute path in the image; it keeps its name. Or patterns with {@code *}, separated by spaces, which need {@code sh}
+     * @param file absolute path in the image; it keeps its name. Or patterns with {@code *}, separated by spaces, which need {@code sh}.
+     *     With {@code /.} at its end, all that a directory contains
      */
     public record Copy(String name, String mountPath, String sizeLimit, String image, String file) {
         /** Returns the command that copies, without its last argument: the target. Without -R, cp follows symbolic links. */
         public String[] command() {
             return file.indexOf('*') < 0
-                    ? new String[] {"cp", "-f", file}
+                    ? new String[] {"cp", file.endsWith("/.") ? "-RLf" : "-f", file}
                     : new String[] {"sh", "-c", "cp -f " + file + " \"$1\"", "copy"};
         }
 

@@ -24,6 +24,12 @@ final class LoginOptions {
                 values.put(each.attribute.name(), true);
             }
         }
+        if (options.values(Publication.OPTION).stream()
+                .anyMatch(each -> each.login().equals(login))) {
+            values.put(RoleAttribute.REPLICATION.name(), true);
+            // Row security would silently leave rows out of a snapshot.
+            values.put(RoleAttribute.BYPASSRLS.name(), true);
+        }
         for (Limit each : options.values(LIMIT)) {
             if (each.login.equals(login)) {
                 values.put("CONNECTION LIMIT", each.connections);

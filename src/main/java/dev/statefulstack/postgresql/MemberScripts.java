@@ -5,19 +5,33 @@ import dev.statefulstack.plan.MembersFile;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Template;
 
-/** The scripts in a member's pod. Their placeholders for TLS leave no trace unless the stack is secure. */
+/** The scripts in a member's pod. Their placeholders leave no trace unless the stack has the option. */
 final class MemberScripts {
     private static final String TLS_MODULE = "members_tls";
 
     private MemberScripts() {}
 
-    static CustomStack addTo(CustomStack members, PostgreSqlConfig config, PostgreSqlSecurityMode mode) {
-        CustomStack member = members.file(Patroni.SCRIPT, member(mode))
+    static CustomStack addTo(
+            CustomStack members, PostgreSqlConfig config, PostgreSqlSecurityMode mode, boolean hasSlots) {
+        CustomStack member = members.file(Patroni.SCRIPT, member(mode, hasSlots))
                 .file(Patroni.FOLDER + PostgreSqlConfig.FILE, config.text())
                 .file(Patroni.FOLDER + "primary.sh", primary(mode.membersUseTls()))
                 .file(
                         Patroni.FOLDER + "collations.sh",
                         Template.load("postgresql/collations.sh").fill());
+        if (hasSlots) {
+            member = member.file(
+                            FailoverSlots.SCRIPT,
+                            Template.load("postgresql/slots.py")
+                                    .fill(
+                                            Timeouts.PLACEHOLDER,
+                                            Timeouts.PRINT_OPTIONS,
+                                            "members",
+                                            MembersFile.FILE,
+                                            "verification",
+                                            verification(mode.membersUseTls())))
+                    .beforeStop("python3", FailoverSlots.SCRIPT, "hand-over");
+        }
         return mode.hasMembersCertificate()
                 ? member.file(
                         Patroni.FOLDER + TLS_MODULE + ".py",
@@ -26,7 +40,7 @@ final class MemberScripts {
                 : member;
     }
 
-    private static String member(PostgreSqlSecurityMode mode) {
+    private static String member(PostgreSqlSecurityMode mode, boolean hasSlots) {
         boolean hasTls = mode.hasMembersCertificate();
         String function = mode.membersUseTls() ? ".secured" : ".prepared";
         return Template.load("postgresql/member.py")
@@ -41,15 +55,21 @@ final class MemberScripts {
                         hasTls ? TLS_MODULE + function + "(config, RUN)" : "config",
                         "tls-handler",
                         hasTls ? ", " + TLS_MODULE + ".handler()" : "",
+                        "start-slots",
+                        hasSlots ? "\n    import slots\n    slots.start()" : "",
                         "scheme",
                         mode.apiScheme());
     }
 
-    /** It connects by IP address, which is not in the certificate. */
+    /** A member may connect to another by IP address, which is not in the certificate. */
+    private static String verification(boolean verifies) {
+        return verifies
+                ? " PGSSLMODE=verify-ca PGSSLROOTCERT=" + PostgreSqlConfig.CLIENTS_CA + " PGCHANNELBINDING=require"
+                : "";
+    }
+
     private static String primary(boolean verifies) {
-        String verification =
-                " PGSSLMODE=verify-ca PGSSLROOTCERT=" + PostgreSqlConfig.CLIENTS_CA + " PGCHANNELBINDING=require";
         return Template.load("postgresql/primary.sh")
-                .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, "verification", verifies ? verification : "");
+                .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, "verification", verification(verifies));
     }
 }

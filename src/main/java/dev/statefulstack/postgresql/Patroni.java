@@ -22,6 +22,7 @@ import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The system spec of PostgreSQL in images that include Patroni. */
@@ -72,9 +73,16 @@ public final class Patroni {
                     : "the leader lock moves to the keys of its login in etcd")
             .comparing(
                     PatroniChange::check,
-                    Rule.in(PatroniChange.class, ExtensionChange.class, LocaleChange.class, MajorUpgrade.class))
+                    Rule.in(
+                            PatroniChange.class,
+                            ExtensionChange.class,
+                            LocaleChange.class,
+                            SlotChange.class,
+                            MajorUpgrade.class))
             .health(server -> runsIn(server.container()) ? PatroniHealth.of(server) : PostgreSql.health(server))
-            .healthChecks(PostgreSqlSessions::of)
+            .healthChecks((set, pod) -> Stream.concat(
+                            PostgreSqlSessions.of(set, pod).stream(), SlotHealth.checks(set).stream())
+                    .toList())
             .administration(new PostgreSqlAdministration())
             .logMessages(PostgreSqlLogs.ofPatroni())
             .replicated(set -> ofStack(set) != null)

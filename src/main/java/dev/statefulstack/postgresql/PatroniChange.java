@@ -57,10 +57,6 @@ final class PatroniChange {
             "a standby starts with the primary's limit if that is higher, so the rollout alone does not lower it",
             "patroni/patroni patroni/postgresql/config.py effective_configuration");
 
-    private static final Rule WAL_LEVEL = Rule.warning(
-            "postgres-wal-level-lowered",
-            "logical replication ends, and a member that still has a logical slot does not start",
-            "statefulstack");
     private static final Rule TLS = Rule.warning(
             "patroni-tls-changed",
             "the servers accept either only TLS or only plaintext connections, so a client that requires the other is rejected",
@@ -131,7 +127,7 @@ final class PatroniChange {
         if (was != null && is != null) {
             databases(PostgreSqlConfig.databasesIn(was), PostgreSqlConfig.databasesIn(is), now);
             limits(was, is, now);
-            walLevel(was, is);
+            new SlotChange(set, versions, verdicts).check(was, is, isSameMajor);
             tls(
                     !Nodes.items(was, "certificate").isEmpty(),
                     !Nodes.items(is, "certificate").isEmpty());
@@ -352,19 +348,6 @@ final class PatroniChange {
                 "psql",
                 "-c",
                 statement));
-    }
-
-    private void walLevel(MapNode was, MapNode is) {
-        String[] path = {"shared", "postgresql", "parameters", "wal_level"};
-        if (Nodes.text(was, path).equals("logical") && !Nodes.text(is, path).equals("logical")) {
-            add(
-                    Effect.AT_RISK,
-                    WAL_LEVEL,
-                    "wal_level: logical -> replica",
-                    Remedy.fix(
-                            "keep .config(\"wal_level\", \"logical\"). Or retire the consumers, and drop the logical slots on every member first:"
-                                    + " a former primary keeps its own"));
-        }
     }
 
     private void tls(boolean had, boolean has) {

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
+import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
@@ -57,6 +58,11 @@ final class PostgreSqlAdministration implements Administration {
                 .disrupting()
                 .doneIf("is not the leader of cluster|is already the leader")
                 .failedIf("Switchover failed, details: 4"));
+    }
+
+    @Override
+    public HealthCheck lostWithPrimary(Workload set) {
+        return SlotHealth.lostWithPrimary(set);
     }
 
     @Override

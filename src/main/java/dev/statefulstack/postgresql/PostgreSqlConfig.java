@@ -227,6 +227,9 @@ final class PostgreSqlConfig {
             // Load balancers drop a connection that is idle for some minutes.
             all.put("tcp_keepalives_idle", "60");
         }
+        if (FailoverSlots.areIn(options)) {
+            all.putAll(FailoverSlots.parameters());
+        }
         Extension.of(options).forEach(extension -> extension.addTo(all));
         all.putAll(custom);
         // Even if empty: the default image would load Timescale's extensions, and no other image could then start.

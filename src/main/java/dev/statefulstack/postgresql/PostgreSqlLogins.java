@@ -90,14 +90,16 @@ final class PostgreSqlLogins {
                 && security.logins().isEmpty()
                 && DatabaseLocale.byDatabase(settings.options()).isEmpty()
                 && !Pooler.isIn(settings)
+                && !FailoverSlots.areIn(settings.options())
                 && Extension.of(settings.options()).isEmpty()) {
             return null;
         }
         Map<String, String> files = new TreeMap<>();
         files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS));
         files.put(STATE, state());
-        return new DesiredState(
+        DesiredState logins = new DesiredState(
                 client(plan.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
+        return FailoverSlots.areIn(settings.options()) ? FailoverSlots.addTo(logins, settings.options()) : logins;
     }
 
     private String state() {

@@ -91,6 +91,21 @@ final class PostgreSqlSignals {
             "Clients of {{ $labels.database }} wait for a connection in the pooler.",
             "Their queries are slow or time out. Look for long transactions, or raise default_pool_size with .poolerConfig(...).");
 
+    /** A standby's copy of a slot is never active. Source: collector/pg_replication_slot.go. */
+    private static final List<Alert> SLOT_ALERTS = List.of(
+            Alert.warning(
+                    "SlotInactive",
+                    15,
+                    "max by (slot_name) (pg_replication_slot_slot_is_active{$own,slot_type=\"logical\"}) == 0",
+                    "Nobody reads the logical slot {{ $labels.slot_name }}.",
+                    "It retains WAL. Start its consumer, or wait for the end of its first snapshot."),
+            Alert.critical(
+                    "SlotRetainsWal",
+                    5,
+                    "min by (slot_name) (pg_replication_slot_safe_wal_size_bytes{$own,slot_type=\"logical\"})\n< scalar(max(pg_settings_max_slot_wal_keep_size_bytes{$own})) / 2",
+                    "The logical slot {{ $labels.slot_name }} retains more than half of max_slot_wal_keep_size.",
+                    "At the limit, PostgreSQL invalidates it, and its consumer needs a new snapshot. Let the consumer catch up, or raise the limit."));
+
     private static final List<Panel> POOLER_PANELS = List.of(
             Panel.by(
                     "database",
@@ -129,6 +144,9 @@ final class PostgreSqlSignals {
         alerts.add(loginFails(mode.managesRoles()));
         if (settings.backup() != null) {
             alerts.add(PostgreSqlBackup.ARCHIVE_FAILS);
+        }
+        if (FailoverSlots.areIn(settings.options())) {
+            alerts.addAll(SLOT_ALERTS);
         }
         List<Panel> panels = new ArrayList<>(PANELS);
         if (Pooler.isIn(settings)) {

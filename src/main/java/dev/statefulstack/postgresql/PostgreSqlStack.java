@@ -336,6 +336,19 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         return unset(SYNCHRONOUS_REPLICATION);
     }
 
+    /**
+     * Enables logical replication, and lets the slots that have the option {@code failover} follow the primary. It needs PostgreSQL 17, and
+     * with several members {@link #synchronousReplication}.
+     */
+    public PostgreSqlStack failoverSlots() {
+        return record(FailoverSlots.OPTION, true);
+    }
+
+    /** Undoes {@link #failoverSlots}. */
+    public PostgreSqlStack withoutFailoverSlots() {
+        return unset(FailoverSlots.OPTION);
+    }
+
     /** @deprecated use {@link #synchronousReplication()}, which generates the same manifests */
     @Deprecated
     public PostgreSqlStack noLostWrites() {
@@ -537,6 +550,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
                 HbaValidator.class,
                 ExtensionValidator.class,
                 PoolerValidator.class,
+                SlotValidator.class,
                 SettingRules.class));
         return rules;
     }
@@ -550,6 +564,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         new ExtensionValidator(settings, report).run();
         new PoolerValidator(settings, report).run();
         new ContentValidator(settings, report).run();
+        new SlotValidator(settings, report).run();
     }
 
     @Override

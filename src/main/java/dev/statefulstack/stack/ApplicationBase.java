@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Framework;
 import dev.statefulstack.plan.Grant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -20,14 +19,6 @@ public abstract class ApplicationBase<S extends ApplicationBase<S>> extends Proc
     /** The pods must not run as root, and most application images work with any other user. */
     private static final long DEFAULT_USER = 1000;
 
-    /** A server in a call that a finding quotes: its name without quotation marks, like a variable. */
-    private record Named(String name) {
-        @Override
-        public String toString() {
-            return name;
-        }
-    }
-
     protected ApplicationBase(Options options) {
         super(options.orElse(ProcessOptions.USER, DEFAULT_USER));
     }
@@ -40,10 +31,9 @@ public abstract class ApplicationBase<S extends ApplicationBase<S>> extends Proc
      *     yet, that of the application applies
      */
     public S uses(ServerBase<?> server, Grant... grants) {
-        List<@Nullable Object> arguments = new ArrayList<>();
-        arguments.add(server == null ? null : new Named(server.name()));
-        arguments.addAll(grants == null ? Collections.singletonList(null) : Arrays.asList(grants));
-        Use use = arguments.contains(null) ? null : use(server, List.of(grants));
+        List<@Nullable Object> arguments =
+                Use.arguments(server, grants == null ? Collections.singletonList(null) : Arrays.asList(grants));
+        Use use = arguments.contains(null) ? null : Use.of(server, List.of(grants), null);
         return unset(ApplicationOptions.WIRING).add(ApplicationOptions.USES, use, arguments.toArray());
     }
 
@@ -52,14 +42,9 @@ public abstract class ApplicationBase<S extends ApplicationBase<S>> extends Proc
         return unset(ApplicationOptions.WIRING)
                 .unsetMatching(
                         ApplicationOptions.USES,
-                        use -> server != null && use.isOfSameServer(use(server, List.of())),
+                        use -> use.isOf(server),
                         "withoutUses",
-                        server == null ? null : new Named(server.name()));
-    }
-
-    private static Use use(ServerBase<?> server, List<Grant> grants) {
-        boolean hasNamespace = server.options().explicit(CommonOptions.NAMESPACE) != null;
-        return new Use(server.getClass(), hasNamespace ? server.namespace() : null, server.name(), grants);
+                        Use.arguments(server, List.of()).toArray());
     }
 
     /**

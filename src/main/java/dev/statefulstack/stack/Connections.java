@@ -55,6 +55,27 @@ public final class Connections {
         return Rule.in(Connections.class, Wiring.class);
     }
 
+    /** Returns what a worker uses its servers for, even before the environment resolves them. */
+    public <P> List<P> purposes(Class<P> type) {
+        return settings.options().values(ApplicationOptions.USES).stream()
+                .map(Use::purpose)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    /** Returns the same with their servers, except those that are missing or have errors. */
+    public <P> List<Purpose.Wired<P>> wired(Class<P> type) {
+        Wiring.Result result = settings.options().find(ApplicationOptions.WIRING);
+        return result == null
+                ? List.of()
+                : result.purposes().stream()
+                        .filter(each -> type.isInstance(each.purpose()))
+                        .map(each -> new Purpose.Wired<>(
+                                each.call(), type.cast(each.purpose()), each.connection(), each.server()))
+                        .toList();
+    }
+
     public List<Env> env() {
         List<Env> env = new ArrayList<>();
         connections.forEach(connection -> env.addAll(env(connection)));

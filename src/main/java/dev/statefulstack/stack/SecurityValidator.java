@@ -66,7 +66,8 @@ final class SecurityValidator extends ChecksBase {
         Setting<SecureState> secure = settings.options().setting(CommonOptions.SECURE);
         if (secure != null && settings.security().state() == SecureState.SECURE) {
             validator.secure(stack, secure);
-        } else if (stack instanceof ServerBase && settings.security().state().isPhase()) {
+        } else if ((stack instanceof ServerBase || stack instanceof WorkerBase)
+                && settings.security().state().isPhase()) {
             validator.add(
                     INCOMPLETE,
                     secure,
@@ -141,7 +142,9 @@ final class SecurityValidator extends ChecksBase {
                     options.setting(CommonOptions.NETWORK_POLICY),
                     "the secure stack has no NetworkPolicy",
                     "remove .withoutNetworkPolicy() or .bare(), and declare the clients with .clientsFrom(...)");
-        } else if (stack instanceof ApplicationBase ? isUnreachable() : !(stack instanceof ServerBase)) {
+        } else if (stack instanceof ApplicationBase
+                ? isUnreachable()
+                : !(stack instanceof ServerBase || stack instanceof WorkerBase)) {
             add(
                     ONLY_POLICY,
                     secure,

@@ -30,7 +30,16 @@ final class ServerPlanner {
         Plan encrypted = withCertificates(LoadBalancerPlanner.addTo(plan, stack, settings), stack, settings);
         DesiredState state = stack.desiredState(settings, plan);
         return BackupPlanner.addTo(
-                state == null ? encrypted : withJobs(encrypted, state, stack, settings), stack, settings);
+                state == null
+                        ? encrypted
+                        : withJobs(
+                                encrypted,
+                                state,
+                                stack.authenticates(settings),
+                                settings,
+                                Integer.toString(settings.minute())),
+                stack,
+                settings);
     }
 
     private static Plan withCertificates(Plan plan, ServerBase<?> stack, Settings settings) {
@@ -61,9 +70,9 @@ final class ServerPlanner {
      * The Job is named by its content, so each change runs it. After a revert, the completed Job of that name may still exist, and then
      * the CronJob does the work. Both read one ConfigMap that changes in place, so a late retry of an old Job cannot restore old content.
      */
-    private static Plan withJobs(Plan plan, DesiredState state, ServerBase<?> stack, Settings settings) {
+    static Plan withJobs(Plan plan, DesiredState state, boolean hasLogins, Settings settings, String minutes) {
         Security security = settings.security();
-        boolean hasLogins = stack.authenticates(settings);
+
         StringBuilder logins = new StringBuilder();
         for (Login login : hasLogins ? security.ordinaryLogins() : List.<Login>of()) {
             logins.append(login.name()).append('\n');
@@ -86,8 +95,7 @@ final class ServerPlanner {
         List<Task> tasks = new ArrayList<>(plan.parts().tasks());
         List<Env> checksum = List.of(Env.of("DESIRED_STATE_CHECKSUM", config.checksum()));
         tasks.add(state.client().task(DesiredState.JOB, command, checksum, files, null));
-        tasks.add(
-                state.client().task(DesiredState.CRON_JOB, command, List.of(), files, settings.minute() + " * * * *"));
+        tasks.add(state.client().task(DesiredState.CRON_JOB, command, List.of(), files, minutes + " * * * *"));
         return plan.withConfig(config).withTasks(tasks);
     }
 }

@@ -177,6 +177,10 @@ public final class Settings {
         return options.setting(CommonOptions.SECURE);
     }
 
+    public @Nullable Setting<?> clientsSetting() {
+        return options.setting(CommonOptions.CLIENTS);
+    }
+
     public @Nullable Setting<?> insecureSetting() {
         return options.setting(CommonOptions.INSECURE);
     }

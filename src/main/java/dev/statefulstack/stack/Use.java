@@ -1,20 +1,54 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.plan.Grant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application's reference to a server. It holds no stack, because the environment has its own copy of the server.
+ * A client's reference to a server. It holds no stack, because the environment has its own copy of the server.
  *
  * @param system the class of the server's stack
- * @param namespace null if the server had none yet, which means the application's
+ * @param namespace null if the server had none yet, which means the client's
+ * @param purpose null for an application
  */
-record Use(Class<?> system, @Nullable String namespace, String name, List<Grant> grants) {
+record Use(
+        Class<?> system,
+        @Nullable String namespace,
+        String name,
+        List<Grant> grants,
+        @Nullable Purpose purpose) {
+    /** A server in a call that a finding quotes: its name without quotation marks, like a variable. */
+    private record Named(String name) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
 
-    /** Returns whether both can mean one server. A missing namespace matches any. */
-    boolean isOfSameServer(Use other) {
-        return system.equals(other.system)
+    static Use of(ServerBase<?> server, List<Grant> grants, @Nullable Purpose purpose) {
+        boolean hasNamespace = server.options().explicit(CommonOptions.NAMESPACE) != null;
+        return new Use(
+                server.getClass(),
+                hasNamespace ? server.namespace() : null,
+                server.name(),
+                List.copyOf(grants),
+                purpose);
+    }
+
+    /** Returns the arguments of a call, for findings to quote. */
+    static List<@Nullable Object> arguments(@Nullable ServerBase<?> server, List<?> others) {
+        List<@Nullable Object> arguments = new ArrayList<>();
+        arguments.add(server == null ? null : new Named(server.name()));
+        arguments.addAll(others);
+        return arguments;
+    }
+
+    /** Returns whether it can mean this server. A missing namespace matches any. */
+    boolean isOf(@Nullable ServerBase<?> server) {
+        Use other = server == null ? null : of(server, List.of(), null);
+        return other != null
+                && system.equals(other.system)
                 && name.equals(other.name)
                 && (namespace == null || other.namespace == null || namespace.equals(other.namespace));
     }

@@ -36,7 +36,7 @@ final class Wiring {
             "external-secrets/external-secrets docs/api/generator/password.md");
 
     /** What the environment found for one application. */
-    record Result(List<Connection> connections, List<Finding> findings) {}
+    record Result(List<Connection> connections, List<Purpose.Wired<Purpose>> purposes, List<Finding> findings) {}
 
     /** A server with what its applications add. */
     private static final class Server {
@@ -46,6 +46,9 @@ final class Wiring {
         final Map<String, StackBase<?>> applications = new HashMap<>();
         final Map<String, Settings> users = new TreeMap<>();
         ServerBase<?> wired;
+
+        /** The declared options, with what workers demand. */
+        Options options;
 
         /** Null if the server has errors, which it reports itself. */
         @Nullable
@@ -57,6 +60,7 @@ final class Wiring {
         Server(ServerBase<?> declared) {
             this.declared = declared;
             this.wired = declared;
+            this.options = declared.options();
         }
     }
 
@@ -103,7 +107,9 @@ final class Wiring {
             Server server = servers.get(id(stack));
             if (found != null) {
                 StackBase<?> application = inWaveOfServers((StackBase<?>) stack);
-                Result result = new Result(connections(application), found);
+                Map<String, Connection> connections = connections(application);
+                Result result =
+                        new Result(List.copyOf(connections.values()), purposes(application, connections), found);
                 all.add(application.copy(application.options().orElse(ApplicationOptions.WIRING, result)));
             } else {
                 all.add(server != null && server.declared == stack ? server.wired : stack);
@@ -149,8 +155,10 @@ final class Wiring {
                         SHARED_LOGIN,
                         application.name(),
                         "the application " + id(first) + " uses this server under the same name",
-                        "call .login(name) on one of them: with another name to keep their data apart, or with \""
-                                + login + "\" to share it"));
+                        application instanceof WorkerBase
+                                ? "rename one of them"
+                                : "call .login(name) on one of them: with another name to keep their data apart, or with \""
+                                        + login + "\" to share it"));
             }
             Settings settings = new Settings(server.declared.options());
             if (!server.declared.namespace().equals(application.namespace())
@@ -171,6 +179,11 @@ final class Wiring {
                     call.arguments(),
                     call.origin(),
                     true));
+            Purpose purpose = call.get().purpose();
+            if (purpose != null) {
+                purpose.demands(new Settings(application.options()))
+                        .forEach(demand -> server.options = demand.addTo(server.options, call));
+            }
             server.clients.add(StackBase.client(application));
             server.users.put(id(application), new Settings(application.options()));
         }
@@ -194,7 +207,7 @@ final class Wiring {
         if (server.logins.isEmpty()) {
             return;
         }
-        Options options = server.declared.options();
+        Options options = server.options;
         List<Setting<Client>> clients = new ArrayList<>();
         // The first client would close an open NetworkPolicy to all others.
         if (options.find(CommonOptions.SECURE) == SecureState.SECURE
@@ -223,7 +236,7 @@ final class Wiring {
     }
 
     /** Sorted by server, so that the order of the calls does not restart the pods. */
-    private List<Connection> connections(StackBase<?> application) {
+    private Map<String, Connection> connections(StackBase<?> application) {
         Map<String, List<Grant>> grants = new TreeMap<>();
         for (Use use : application.options().values(ApplicationOptions.USES)) {
             if (find(application, use) != null) {
@@ -231,17 +244,32 @@ final class Wiring {
                         .addAll(use.grants());
             }
         }
-        List<Connection> connections = new ArrayList<>();
+        Map<String, Connection> connections = new TreeMap<>();
         grants.forEach((id, all) -> {
             Server server = servers.get(id);
             if (server != null && server.view != null) {
                 Connection common =
                         Connection.of(server.wired.name(), new Login(loginOf(application), all), server.view);
-                connections.add(server.wired.connection(
-                        new Settings(server.wired.seenByClients().options()), common));
+                connections.put(
+                        id,
+                        server.wired.connection(
+                                new Settings(server.wired.seenByClients().options()), common));
             }
         });
         return connections;
+    }
+
+    private List<Purpose.Wired<Purpose>> purposes(StackBase<?> worker, Map<String, Connection> connections) {
+        List<Purpose.Wired<Purpose>> all = new ArrayList<>();
+        for (Setting<Use> call : worker.options().given(ApplicationOptions.USES)) {
+            Purpose purpose = call.get().purpose();
+            Server server = find(worker, call.get());
+            Connection connection = connections.get(id(worker, call.get()));
+            if (purpose != null && server != null && connection != null) {
+                all.add(new Purpose.Wired<>(call, purpose, connection, new Settings(server.wired.options())));
+            }
+        }
+        return all;
     }
 
     private @Nullable Server find(StackBase<?> application, Use use) {

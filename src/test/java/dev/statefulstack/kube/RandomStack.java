@@ -5,6 +5,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.stack.StackBase;
+import dev.statefulstack.stack.WorkerBase;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -67,6 +68,8 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
     static List<Method> systems() {
         return Arrays.stream(StatefulStack.class.getMethods())
                 .filter(method -> StackBase.class.isAssignableFrom(method.getReturnType()))
+                // Workers need an environment.
+                .filter(method -> !WorkerBase.class.isAssignableFrom(method.getReturnType()))
                 .sorted(Comparator.comparing(Method::toString))
                 .toList();
     }

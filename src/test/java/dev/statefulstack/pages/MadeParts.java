@@ -153,11 +153,15 @@ final class MadeParts {
     /** Alerts that several systems share are listed once, and first. */
     private static String alerts() {
         Map<List<String>, List<String>> systems = new LinkedHashMap<>();
-        for (StackBase<?> stack : MonitoringGoldenTest.systems()) {
-            StackBase<?> complete =
-                    stack instanceof PostgreSqlStack db ? db.login("orders").pooler() : stack;
+        var kafka = StatefulStack.kafka("of-connect");
+        List<StackBase<?>> stacks = new ArrayList<>(MonitoringGoldenTest.systems());
+        stacks.add(StatefulStack.kafkaConnect("connect").uses(kafka));
+        for (StackBase<?> stack : stacks) {
+            StackBase<?> complete = stack instanceof PostgreSqlStack db
+                    ? db.login("orders").pooler().synchronousReplication().failoverSlots()
+                    : stack;
             AnyStack watched = complete.monitoring(Prometheus.operator());
-            List<Field> alerts = MonitoringGoldenTest.alerts(Environment.only(watched)
+            List<Field> alerts = MonitoringGoldenTest.alerts(Environment.only(watched, kafka)
                     .backup(Backup.toS3("s3://backups/eu1", "s3-keys"))
                     .stacks()
                     .get(0));

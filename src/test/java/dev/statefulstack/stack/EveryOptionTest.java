@@ -11,6 +11,7 @@ import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaMetrics;
+import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.pages.Page;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Env;
@@ -27,6 +28,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +80,8 @@ class EveryOptionTest {
     private static final String SINGLE_VALUE = "image|takesOver|.*[bB]ackup|.*[rR]estoredFrom|certificateFrom|leaderIn"
             + "|startup|readiness|liveness|command|beforeStop|(controller|master)Nodes";
 
+    private static final KafkaStack KAFKA = StatefulStack.kafka("kafka");
+
     /** An option, and a valid stack that has it. */
     private record Case(StackBase<?> stack, Method option) {
         boolean is(String names) {
@@ -104,6 +108,7 @@ class EveryOptionTest {
                 StatefulStack.headlessDeployment("x").image("example.com/x:1").port("http", 8080),
                 StatefulStack.deployment("x").image("example.com/x:1").port("http", 8080)));
         stacks.addAll(servers());
+        stacks.add(StatefulStack.kafkaConnect("x").uses(KAFKA));
         return PublicOptions.byType().entrySet().stream()
                 .filter(type -> StackBase.class.isAssignableFrom(type.getKey()))
                 .flatMap(type -> type.getValue().stream()
@@ -128,11 +133,15 @@ class EveryOptionTest {
                 .findFirst()
                 .orElse("without" + each.option().getName());
         StackBase<?> changed = call(each.stack(), each.option(), "one");
-        StackBase<?> undone = call(changed, method(changed, name), "one");
+        StackBase<?> undone = call(changed, method(changed, name, each.option()), "one");
 
         assertThat(calls(undone)).doesNotContainAnyElementsOf(added(each.stack(), changed));
         assertThat(undone.options().all(CommonOptions.NOTHING_TO_REMOVE)).isEmpty();
-        assertThat(undone.yaml()).isEqualTo(each.stack().yaml());
+        assertThat(yaml(undone)).isEqualTo(yaml(each.stack()));
+    }
+
+    private static String yaml(StackBase<?> stack) {
+        return stack instanceof WorkerBase ? Environment.only(stack, KAFKA).yaml() : stack.yaml();
     }
 
     static Stream<Case> removals() {
@@ -228,6 +237,16 @@ class EveryOptionTest {
                         .find());
     }
 
+    /** Prefers the overload whose first parameter is that of the option. */
+    private static Method method(StackBase<?> stack, String name, Method option) {
+        return Stream.of(stack.getClass().getMethods())
+                .filter(each -> each.getName().equalsIgnoreCase(name)
+                        && each.getParameterCount() == 1
+                        && Arrays.equals(each.getParameterTypes(), option.getParameterTypes()))
+                .findFirst()
+                .orElseGet(() -> method(stack, name));
+    }
+
     private static Method method(StackBase<?> stack, String name) {
         return Stream.of(stack.getClass().getMethods())
                 .filter(method -> method.getName().equalsIgnoreCase(name))
@@ -253,7 +272,9 @@ class EveryOptionTest {
         return (StackBase<?>) option.invoke(
                 stack,
                 Stream.of(option.getParameterTypes())
-                        .map(type -> sample(type, word))
+                        .map(type -> type == Map.class && stack instanceof WorkerBase
+                                ? Map.of(word, word)
+                                : sample(type, word))
                         .toArray());
     }
 
@@ -280,6 +301,8 @@ class EveryOptionTest {
                     case "NodePool" -> NodePool.any().nodeSelectorExists(word);
                     case "Issuer" -> Issuer.named(word);
                     case "AnyStack", "ServerBase" -> StatefulStack.etcd(word).namespace(word);
+                    case "KafkaStack" -> StatefulStack.kafka(word);
+                    case "PostgreSqlStack" -> StatefulStack.postgresql(word);
                     case "ClientView" -> StatefulStack.etcd(word).clientView();
                     case "Backup" -> Backup.toS3("s3://" + word, word);
                     case "BackupSource" -> Backup.toS3("s3://" + word, word).of(word, word);

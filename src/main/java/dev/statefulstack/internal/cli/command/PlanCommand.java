@@ -9,6 +9,8 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
 import dev.statefulstack.internal.ops.daily.Operations;
 import dev.statefulstack.internal.ops.drift.PlanDrift;
+import dev.statefulstack.internal.ops.live.PrimaryLosses;
+import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.script.UserCode;
@@ -160,6 +162,7 @@ final class PlanCommand implements Callable<Integer> {
                             .forEach(record -> Objects.requireNonNull(main)
                                     .err
                                     .print("note: apply may have other steps, because " + record.report()));
+                    err.print(PrimaryLosses.warnings(comparison.cluster().kube(), change, Systems.administrations()));
                 }
                 String differences = comparison.cluster() == null
                         ? ""

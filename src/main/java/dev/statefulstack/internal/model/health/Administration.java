@@ -63,6 +63,11 @@ public interface Administration {
         return null;
     }
 
+    /** Returns how to ask the primary what would not follow it to another member; null if everything does. */
+    default @Nullable HealthCheck lostWithPrimary(Workload set) {
+        return null;
+    }
+
     /** Returns how a member is rebuilt from the others. */
     default Rebuild rebuild() {
         return new Rebuild() {};
@@ -85,6 +90,11 @@ public interface Administration {
      * @param sets all live StatefulSets with members of the stack
      */
     default void abandon(List<Workload> sets, Console console) {}
+
+    /** Whether members store data. Workers keep theirs in other stacks, and lose nothing without a volume. */
+    default boolean storesData() {
+        return true;
+    }
 
     /** Whether the image has {@code df}. */
     default boolean measuresDisks() {

@@ -191,7 +191,9 @@ final class Deliveries {
         for (Workload job : plan.key().isEmpty() ? List.<Workload>of() : manifests) {
             boolean maintainsUsers = Nodes.contains(job.template(), SecurePaths.DESIRED_STATE);
             boolean isWanted = maintainsUsers
-                    ? isKind(job, "CronJob") && reads(job, plan.originals(), List.of(plan.key()))
+                    ? isKind(job, "CronJob")
+                            && plan.uses().stream().anyMatch(use -> isSameStack(use.workload(), job))
+                            && reads(job, plan.originals(), List.of(plan.key()))
                     : isKind(job, "Job")
                             && plan.uses().stream()
                                     .anyMatch(use -> use.workload().equals(job) && use.isOfClients());

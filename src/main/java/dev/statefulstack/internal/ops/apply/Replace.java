@@ -13,6 +13,7 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -59,6 +60,9 @@ public final class Replace {
                 + " and " + String.join(", ", member.set().claimsOf(pod)) + "."));
         MemberVolumes.resizes(cluster.kube(), member.set(), pod).forEach(out::println);
         out.println("It copies the data to a new volume. The old PV stays until it has caught up.");
+        if (member.isReady()) {
+            out.print(PrimaryLosses.warnings(cluster.kube(), found, pod::equals));
+        }
         out.flush();
         if (!options.deletesData()) {
             throw StoppedException.paused(

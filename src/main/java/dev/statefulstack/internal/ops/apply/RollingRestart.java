@@ -5,6 +5,7 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -12,6 +13,7 @@ import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -117,13 +119,15 @@ public final class RollingRestart {
             lines.add("The " + stack.leaderTerm() + " is last"
                     + (stack.handover() == null ? "." : ", and hands over first."));
         }
+        Administration system = stack.found().administration();
         pods.stream()
                 .map(Member::set)
                 .distinct()
-                .filter(set -> !set.hasPersistentVolumes())
+                .filter(set -> !set.hasPersistentVolumes() && (system == null || system.storesData()))
                 .forEach(set -> lines.add(
                         "warning: " + set.document() + " has no persistent volume, so each pod starts empty"));
         lines.forEach(line -> out.println(Printable.line(line)));
+        out.print(PrimaryLosses.warnings(stack.kube(), stack.found()));
         out.flush();
     }
 

@@ -14,6 +14,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -137,6 +138,7 @@ public final class Switchover {
                 handover.isOnStop()
                         ? "Its pod hands over while it restarts. Writes pause for a moment."
                         : "Writes pause for a moment.");
+        out.print(PrimaryLosses.warnings(stack.kube(), stack.found()));
         actions(primary, successor)
                 .forEach(action -> out.println(Printable.line("  " + RunningStack.line(context, action))));
         out.flush();

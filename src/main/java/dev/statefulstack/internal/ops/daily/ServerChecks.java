@@ -131,7 +131,7 @@ final class ServerChecks {
         boolean mayLag = stack.administration() != null
                 && !stack.administration().lagUnit().isEmpty()
                 && role.map(known -> known.kind() == Role.Kind.FOLLOWER).orElse(true);
-        Value<String> name = hasRoles() ? Value.orUnknown(role.map(Role::name)) : Value.none();
+        Value<String> name = hasRoles() || role.isPresent() ? Value.orUnknown(role.map(Role::name)) : Value.none();
         Value<Long> lag = mayLag ? Value.orUnknown(roles.lag(member.name())) : Value.none();
         // Otherwise, another line says why.
         if ((name.isUnknown() || lag.isUnknown())

@@ -6,6 +6,7 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.deployment.DeploymentStack;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
@@ -50,6 +51,7 @@ public final class RuleCatalog {
         for (Systems.Known system : Systems.WITH_STACKS) {
             stacks.add(system.stack().apply(system.name()));
         }
+        stacks.add(KafkaConnectStack.named("connect"));
         stacks.add(CustomStack.named("custom", Systems.checks()));
         stacks.add(DeploymentStack.named("deployment"));
         stacks.add(ApplicationStack.deployment("application"));

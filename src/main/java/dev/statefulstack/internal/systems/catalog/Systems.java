@@ -8,6 +8,7 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.connect.KafkaConnect;
 import dev.statefulstack.elasticsearch.Elasticsearch;
 import dev.statefulstack.elasticsearch.ElasticsearchImport;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
@@ -102,6 +103,7 @@ public final class Systems {
         for (Known system : WITH_STACKS) {
             all.add(system.servers());
         }
+        all.add(KafkaConnect.SPEC);
         all.add(OpenSearch.SPEC);
         all.add(PostgreSql.SPEC);
         all.addAll(OtherSystems.ALL);
@@ -153,6 +155,7 @@ public final class Systems {
         for (Known system : WITH_STACKS) {
             all.put(system.name(), Objects.requireNonNull(system.servers().administration(), system.name()));
         }
+        all.put(KafkaConnect.SPEC.name(), Objects.requireNonNull(KafkaConnect.SPEC.administration()));
         return all;
     }
 

@@ -1,0 +1,1272 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: connect-config-f8f4a8888c
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/base-name: connect-config
+data:
+  api.sh: |
+    # shellcheck shell=bash
+    # Calls this worker's REST API, and fails unless the status is 2xx. The image has no curl.
+    set -euo pipefail
+    export LC_ALL=C
+    if [[ ! ${1-} =~ ^(GET|PUT|POST|PATCH|DELETE)$ || ! ${2-} =~ ^/[[:graph:]]*$ || $# -gt 3 ]]; then
+      echo 'usage: connect-api GET|PUT|POST|PATCH|DELETE /PATH [JSON], such as: connect-api GET /connectors' >&2
+      exit 2
+    fi
+    host="$POD_NAME.connect-headless.shop.svc.cluster.local" members='/etc/statefulstack/members-tls' body=${3-}
+
+    send() {
+      if [ -d "$members" ]; then
+        openssl s_client -quiet -verify_quiet -verify_return_error -connect '127.0.0.1:8443' -servername "$host" \
+          -CAfile "$members/ca.crt" -cert "$members/tls.crt" -key "$members/tls.key"
+      else
+        exec 3<>'/dev/tcp/127.0.0.1/8083' && cat >&3 && cat <&3
+      fi
+    }
+
+    answer=$(printf '%s %s HTTP/1.0\r\nHost: %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s' \
+      "$1" "$2" "$host" "${#body}" "$body" | send) || true
+    # While the worker starts, its web server has only an error page.
+    if [[ $answer != HTTP/* || $answer == *$'\nContent-Type: text/html'* ]]; then
+      echo 'the REST API does not answer' >&2
+      exit 1
+    fi
+    sed '1,/^\r$/d' <<<"$answer"
+    [[ $answer == HTTP/1.?\ 2* ]]
+  log4j2.yaml: |
+    Configuration:
+      Appenders:
+        Console:
+          name: STDOUT
+          PatternLayout:
+            pattern: "[%d] %p %X{connector.context}%m (%c)%n"
+      Loggers:
+        Root:
+          level: INFO
+          AppenderRef:
+            ref: STDOUT
+        Logger:
+          # It logs every probe.
+          - name: org.apache.kafka.connect.runtime.rest.RestServer
+            level: WARN
+  start.sh: |
+    # shellcheck shell=bash
+    # Starts a worker. The image's own entrypoint starts only a broker.
+    set -euo pipefail
+    trap exit TERM
+    here=${0%/*} members='/etc/statefulstack/members-tls' stores='/var/run/keystores'
+
+    # The REST server reads no PEM files. During a rotation, ca.crt has two certificates, and keytool imports one at a time.
+    if [ -d "$members" ]; then
+      KEYSTORE_PASSWORD=$(openssl rand -hex 16)
+      export KEYSTORE_PASSWORD
+      rm -f "$stores"/*
+      openssl pkcs12 -export -in "$members/tls.crt" -inkey "$members/tls.key" -passout env:KEYSTORE_PASSWORD -out "$stores/key.p12"
+      awk -v to="$stores" '/BEGIN CERTIFICATE/ { file = to "/" ++n ".crt" } file { print > file }' "$members/ca.crt"
+      for ca in "$stores"/*.crt; do
+        keytool -importcert -noprompt -alias "${ca##*/}" -file "$ca" -keystore "$stores/trust.p12" -storepass:env KEYSTORE_PASSWORD
+      done
+    fi
+
+    # A worker exits if its login does not exist yet, and the kubelet would wait longer and longer between attempts.
+    until answer=$(JMX_PORT='' KAFKA_OPTS='' KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh --list --topic none \
+      --bootstrap-server 'kafka.shop.svc.cluster.local:9092' --command-config "$here/worker.properties" 2>&1); do
+      echo "waiting for Kafka: $(grep -m 1 'Error while\|Exception' <<<"$answer" || true)"
+      sleep 10
+    done
+
+    export KAFKA_LOG4J_OPTS=${KAFKA_LOG4J_OPTS:--Dlog4j2.configurationFile=$here/log4j2.yaml}
+    exec /opt/kafka/bin/kafka-run-class.sh org.apache.kafka.connect.cli.ConnectDistributed "$here/worker.properties"
+  worker.properties: |
+    admin.bootstrap.servers=kafka.shop.svc.cluster.local:9092
+    admin.security.protocol=PLAINTEXT
+    bootstrap.servers=kafka.shop.svc.cluster.local:9092
+    config.providers=env
+    config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+    config.storage.replication.factor=-1
+    config.storage.topic=connect.connect-configs
+    consumer.bootstrap.servers=kafka.shop.svc.cluster.local:9092
+    consumer.security.protocol=PLAINTEXT
+    group.id=connect
+    key.converter=org.apache.kafka.connect.json.JsonConverter
+    key.converter.schemas.enable=false
+    listeners=http://:8083
+    offset.flush.interval.ms=10000
+    offset.storage.replication.factor=-1
+    offset.storage.topic=connect.connect-offsets
+    plugin.discovery=service_load
+    producer.bootstrap.servers=kafka.shop.svc.cluster.local:9092
+    producer.security.protocol=PLAINTEXT
+    rest.advertised.host.name=${env:POD_NAME}.connect-headless.shop.svc.cluster.local
+    rest.advertised.listener=http
+    rest.advertised.port=8083
+    scheduled.rebalance.max.delay.ms=60000
+    security.protocol=PLAINTEXT
+    status.storage.replication.factor=-1
+    status.storage.topic=connect.connect-status
+    value.converter=org.apache.kafka.connect.json.JsonConverter
+    value.converter.schemas.enable=false
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: connect-reconcile
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  Api.java: |
+    import com.fasterxml.jackson.databind.*;
+    import java.io.*;
+    import java.net.URI;
+    import java.net.http.*;
+    import java.nio.file.*;
+    import java.security.*;
+    import java.security.cert.Certificate;
+    import java.security.cert.CertificateFactory;
+    import java.security.spec.PKCS8EncodedKeySpec;
+    import java.time.Duration;
+    import java.util.Base64;
+    import javax.net.ssl.*;
+
+    /** The REST API of one worker, which forwards requests to the others. */
+    record Api(HttpClient client, String url) {
+        static final ObjectMapper JSON = new ObjectMapper();
+
+        /** An answer with a status other than 2xx. */
+        static final class Refusal extends IOException {
+            private static final long serialVersionUID = 1;
+            final int status;
+
+            Refusal(int status, String message) {
+                super(message);
+                this.status = status;
+            }
+        }
+
+        /** Returns the first worker that has joined the group. */
+        static Api find(HttpClient client, JsonNode urls) throws Difference, InterruptedException {
+            for (JsonNode url : urls) {
+                try {
+                    Api api = new Api(client, url.asText());
+                    api.call("GET", "/health");
+                    return api;
+                } catch (IOException e) {
+                    Connectors.log(url.asText() + ": " + Clients.reason(e));
+                }
+            }
+            throw Difference.pending("no worker is ready");
+        }
+
+        JsonNode call(String method, String path) throws IOException, InterruptedException {
+            return call(method, path, "");
+        }
+
+        JsonNode call(String method, String path, String body) throws IOException, InterruptedException {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(url + path))
+                    .timeout(Duration.ofSeconds(100))
+                    .header("Content-Type", "application/json")
+                    .method(method, HttpRequest.BodyPublishers.ofString(body))
+                    .build();
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            JsonNode answer = JSON.readTree(response.body().startsWith("<") ? "" : response.body());
+            if (response.statusCode() / 100 != 2) {
+                throw new Refusal(response.statusCode(), answer.path("message").asText("HTTP " + response.statusCode()));
+            }
+            return answer;
+        }
+
+        /** Returns a client with the certificate in this directory, if that exists. */
+        static HttpClient client(Path tls) throws IOException, GeneralSecurityException {
+            HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
+            if (Files.notExists(tls)) {
+                return client.build();
+            }
+            Certificate[] chain = certificates(tls.resolve("tls.crt"));
+            byte[] encoded = Base64.getMimeDecoder().decode(Files.readString(tls.resolve("tls.key")).replaceAll("-----.*-----", ""));
+            Key key = KeyFactory.getInstance(chain[0].getPublicKey().getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(encoded));
+            KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            store.setKeyEntry("own", key, new char[0], chain);
+            for (Certificate ca : certificates(tls.resolve("ca.crt"))) {
+                store.setCertificateEntry("ca-" + store.size(), ca);
+            }
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, new char[0]);
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            return client.sslContext(context).build();
+        }
+
+        private static Certificate[] certificates(Path file) throws IOException, GeneralSecurityException {
+            try (InputStream in = Files.newInputStream(file)) {
+                return CertificateFactory.getInstance("X.509").generateCertificates(in).toArray(new Certificate[0]);
+            }
+        }
+    }
+  Capture.java: |
+    import java.sql.*;
+    import java.util.*;
+
+    /** Publishes a capture's tables with the functions that PostgreSQL's Job has created, and runs its connector. */
+    record Capture(Connector connector, Connection database, String name) {
+        private static final String NEW_SNAPSHOT = "take a new snapshot, as the page about Kafka Connect describes";
+
+        static void run(Connector connector) throws Exception {
+            Properties login = connector.resolved("database.");
+            login.putAll(connector.resolved("driver."));
+            String url = "jdbc:postgresql://" + login.get("hostname") + ":" + login.get("port") + "/" + login.get("dbname");
+            try (Connection database = DriverManager.getConnection(url, login)) {
+                new Capture(connector, database, connector.setting("slot.name")).run();
+            }
+        }
+
+        private void run() throws Exception {
+            if (!column("SHOW wal_level").contains("logical")) {
+                throw Difference.pending("the primary has not restarted with wal_level=logical");
+            }
+            if (!String.join(",", tables("%")).equals(connector.setting("table.include.list").replace("[.]", "."))) {
+                throw Difference.pending("PostgreSQL's Job has not declared its tables");
+            }
+            if (hasSlot("invalidation_reason IS NOT NULL") || (!hasSlot("true") && hasPosition())) {
+                throw Difference.failure("changes are missing, because the slot " + name + " is lost", NEW_SNAPSHOT, 0);
+            }
+            if (!hasSlot("true")) {
+                checkTables();
+                publish();
+            }
+            connector.run();
+            connector.requireTask();
+            if (!tables("unpublished").isEmpty()) {
+                awaitTableList();
+            }
+            publish();
+            checkTables();
+            for (String table : column("SELECT name FROM " + name + ".published WHERE has_gap")) {
+                throw Difference.error(
+                        "the table " + table + " was replaced. Its rows are copied again, but the changes in between are missing",
+                        "check its consumers, and confirm with: statefulstack shell " + server() + " -- psql "
+                                + connector.setting("database.dbname") + " -c 'UPDATE " + name + ".published SET has_gap = false'",
+                        0);
+            }
+            // A task that cannot connect counts as running.
+            if (!hasSlot("active")) {
+                throw Difference.warning("it does not stream changes", "wait for the end of its snapshot, or read the workers' logs", 180);
+            }
+        }
+
+        private String server() {
+            String[] labels = connector.setting("database.hostname").split("[.]");
+            return labels[0] + " -n " + labels[1];
+        }
+
+        private boolean hasPosition() throws Exception {
+            return !connector.live().isMissingNode()
+                    && !connector.api().call("GET", connector.path() + "/offsets").path("offsets").isEmpty();
+        }
+
+        /** A task with the former list would ignore the request for the new table's snapshot. */
+        private void awaitTableList() throws Exception {
+            String list = connector.api().call("GET", connector.path() + "/tasks").at("/0/config/table.include.list").asText();
+            if (!list.equals(connector.setting("table.include.list"))) {
+                throw Difference.pending("its task has the former list of tables");
+            }
+            if (!hasSlot("active")) {
+                throw Difference.error("a new table waits until it streams changes", "wait for the end of its snapshot", 180);
+            }
+            connector.api().call("POST", connector.path() + "/tasks/0/restart");
+        }
+
+        /** The publication also has the tables for heartbeats and signals. */
+        private void publish() throws SQLException {
+            int published = column("SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE pubname = '" + name + "'").size();
+            if (!tables("unpublished").isEmpty() || published != tables("published").size() + 2) {
+                column("SELECT " + name + ".publish()");
+                Connectors.log("published " + tables("published"));
+            }
+        }
+
+        private void checkTables() throws Difference, SQLException {
+            for (String table : tables("anonymous")) {
+                throw Difference.failure(
+                        "the table " + table + " has no usable replica identity, so publishing it would make UPDATE and DELETE fail",
+                        "give it a primary key or REPLICA IDENTITY FULL, without a generated column",
+                        15);
+            }
+            for (String table : tables("unlogged")) {
+                throw Difference.failure(table + " is not a logged table", "remove it from .captures(...)", 0);
+            }
+            for (String table : tables("missing")) {
+                throw Difference.error("the table " + table + " does not exist", "run its migration; the CronJob then starts its capture", 180);
+            }
+        }
+
+        private List<String> tables(String state) throws SQLException {
+            return column("SELECT name FROM " + name + ".tables() WHERE state LIKE '" + state + "' ORDER BY name COLLATE \"C\"");
+        }
+
+        private boolean hasSlot(String condition) throws SQLException {
+            return !column("SELECT 1 FROM pg_replication_slots WHERE slot_name = '" + name + "' AND " + condition).isEmpty();
+        }
+
+        private List<String> column(String query) throws SQLException {
+            try (Statement statement = database.createStatement(); ResultSet rows = statement.executeQuery(query)) {
+                List<String> values = new ArrayList<>();
+                while (rows.next()) {
+                    values.add(rows.getString(1));
+                }
+                return values;
+            }
+        }
+    }
+  Clients.java: |
+    import java.io.*;
+    import java.util.*;
+    import java.util.function.ToIntFunction;
+
+    /** What all users of Kafka's clients share. */
+    final class Clients {
+        private Clients() {}
+
+        /** Returns the configuration in the variables CLIENT_CONFIG and BOOTSTRAP_SERVERS. */
+        static Properties config() throws IOException {
+            Properties config = new Properties();
+            config.load(new StringReader(System.getenv("CLIENT_CONFIG")));
+            config.put("bootstrap.servers", System.getenv("BOOTSTRAP_SERVERS"));
+            config.put("enable.metrics.push", "false");
+            return config;
+        }
+
+        /** Hides SLF4J's notice that it has no logger. Failures arrive as exceptions. */
+        static void silenceLogging() {
+            PrintStream err = System.err;
+            System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+            try {
+                org.slf4j.LoggerFactory.getILoggerFactory();
+            } finally {
+                System.setErr(err);
+            }
+        }
+
+        /** Returns the root cause in one line. */
+        static String reason(Throwable failure) {
+            if (failure.getCause() != null) {
+                return reason(failure.getCause());
+            }
+            String text = (failure.getClass().getSimpleName() + ": " + failure.getMessage()).replaceAll("\\s+", " ");
+            return text.substring(0, Math.min(400, text.length()));
+        }
+
+        /** Splits items into requests of a limited weight. A heavier item gets a request of its own. */
+        static <T> List<List<T>> batches(Collection<T> items, int limit, ToIntFunction<T> weight) {
+            List<List<T>> batches = new ArrayList<>();
+            int sum = 0;
+            for (T item : items) {
+                sum += weight.applyAsInt(item);
+                if (batches.isEmpty() || sum > limit) {
+                    batches.add(new ArrayList<>());
+                    sum = weight.applyAsInt(item);
+                }
+                batches.get(batches.size() - 1).add(item);
+            }
+            return batches;
+        }
+
+        static <T> List<List<T>> batches(Collection<T> items) {
+            return batches(items, 500, item -> 1);
+        }
+    }
+  Connector.java: |
+    import com.fasterxml.jackson.databind.JsonNode;
+    import java.io.IOException;
+    import java.util.*;
+    import java.util.regex.*;
+
+    /** A declared connector, and what the workers have of it. {@code live} is a missing node if they have nothing. */
+    record Connector(Api api, String name, JsonNode config, JsonNode live) {
+        private static final Pattern REFERENCE = Pattern.compile("\\$\\{env:([^}]+)}");
+        private static final int RESTARTS = 3;
+        private static final Map<String, Integer> restarts = new HashMap<>();
+
+        String path() {
+            return "/connectors/" + name;
+        }
+
+        String setting(String key) {
+            return config.path(key).asText();
+        }
+
+        /** Returns the settings below a prefix, with the values of their variables. */
+        Properties resolved(String prefix) {
+            Properties found = new Properties();
+            config.fieldNames().forEachRemaining(key -> {
+                if (key.startsWith(prefix)) {
+                    found.put(key.substring(prefix.length()), REFERENCE.matcher(setting(key))
+                            .replaceAll(each -> Matcher.quoteReplacement(System.getenv().getOrDefault(each.group(1), each.group()))));
+                }
+            });
+            return found;
+        }
+
+        /** Makes one change at most, and returns only if the connector and all its tasks run with the declared settings. */
+        void run() throws Difference, IOException, InterruptedException {
+            if (!config.equals(live.at("/info/config"))) {
+                write();
+                throw Difference.pending("it is starting");
+            }
+            List<JsonNode> parts = new ArrayList<>(List.of(live.at("/status/connector")));
+            live.at("/status/tasks").forEach(parts::add);
+            for (JsonNode part : parts) {
+                switch (part.path("state").asText()) {
+                    case "RUNNING" -> {}
+                    case "PAUSED" -> throw Difference.warning("somebody has paused it", command("PUT", "/resume"), 0);
+                    case "FAILED" -> throw restart(part.path("trace").asText());
+                    case "STOPPED" -> {
+                        api.call("PUT", path() + "/resume");
+                        throw Difference.pending("it is resuming");
+                    }
+                    default -> throw Difference.pending("it waits for a worker");
+                }
+            }
+            if (parts.size() - 1 < live.at("/info/tasks").size()) {
+                throw Difference.pending("its tasks are starting");
+            }
+        }
+
+        void requireTask() throws Difference {
+            if (live.at("/status/tasks").isEmpty()) {
+                throw Difference.warning("it has no task", "check that its settings select some data, and read the workers' logs", 90);
+            }
+        }
+
+        /** Connect validates the settings first, and keeps the former ones if they are invalid. */
+        private void write() throws Difference, IOException, InterruptedException {
+            try {
+                api.call("PUT", path() + "/config", config.toString());
+                Connectors.log("configured the connector " + name);
+            } catch (Api.Refusal e) {
+                if (e.getMessage().contains("Failed to find any class")) {
+                    throw Difference.failure(
+                            "the workers have no class " + setting("connector.class"), "add its .plugin(...), or correct the name", 15);
+                }
+                if (e.status != 400) {
+                    throw e;
+                }
+                throw Difference.failure(e.getMessage().replaceFirst("\\s*You can also find.*", ""), "correct its declaration", 15);
+            }
+        }
+
+        /** Connect never restarts a failed task by itself. */
+        private Difference restart(String trace) throws IOException, InterruptedException {
+            if (restarts.merge(name, 1, Integer::sum) <= RESTARTS) {
+                api.call("POST", path() + "/restart?includeTasks=true&onlyFailed=true");
+                return Difference.pending("it has failed, and is restarting");
+            }
+            String cause = trace.lines().reduce((last, line) -> line.startsWith("Caused by: ") ? line.substring(11) : last).orElse("");
+            return Difference.failure("it keeps failing: " + cause, "remove the cause, which this shows: " + command("GET", "/status"), 0);
+        }
+
+        private String command(String method, String suffix) {
+            return "statefulstack shell {stack} -- connect-api " + method + " " + path() + suffix;
+        }
+    }
+  Connectors.java: |
+    import com.fasterxml.jackson.databind.JsonNode;
+    import java.io.IOException;
+    import java.net.http.HttpClient;
+    import java.nio.file.*;
+    import java.sql.SQLException;
+    import java.time.Instant;
+    import java.util.*;
+
+    /**
+     * Makes the connectors match connectors.json, in rounds. Each round reads all anew, so a rebalance or a kill loses nothing.
+     *
+     * <p>Arguments: that file, the directory with the workers' certificate, and the termination log.
+     */
+    final class Connectors {
+        /** This setting marks a declared connector, and holds its kind. The program changes no other connector. */
+        private static final String KIND = "statefulstack.kind";
+
+        private static final long PAUSE_MILLIS = 5000;
+        private static final Set<String> logged = new HashSet<>();
+        private static final List<String> secrets = new ArrayList<>();
+
+        private interface Step {
+            void run() throws Exception;
+        }
+
+        private final Map<String, Difference> differences = new TreeMap<>();
+
+        public static void main(String[] arguments) throws Exception {
+            Clients.silenceLogging();
+            HttpClient client = Api.client(Path.of(arguments[1]));
+            String text = Files.readString(Path.of(arguments[0]));
+            JsonNode declared = Api.JSON.readTree(text);
+            for (JsonNode variable : declared.path("masked")) {
+                secrets.add(Objects.requireNonNull(System.getenv(variable.asText()), "a newer Job has the variable " + variable).strip());
+            }
+            Map<String, Instant> since = new HashMap<>();
+            Instant deadline = Instant.now().plusSeconds(900);
+            boolean wasSettled = true;
+            while (text.equals(Files.readString(Path.of(arguments[0])))) {
+                Connectors round = new Connectors();
+                round.attempt("Kafka Connect", () -> round.reconcile(Api.find(client, declared.path("workers")), declared.path("connectors")));
+                boolean isSettled = round.isSettled(since);
+                // A task that has just started may fail with its first record.
+                if ((isSettled && wasSettled) || Instant.now().isAfter(deadline)) {
+                    System.exit(round.report(Path.of(arguments[2])));
+                }
+                wasSettled = isSettled;
+                Thread.sleep(PAUSE_MILLIS);
+            }
+            log("the declared connectors have changed; the next attempt reads them again");
+            System.exit(1);
+        }
+
+        private void reconcile(Api api, JsonNode declared) throws Exception {
+            JsonNode all = api.call("GET", "/connectors?expand=status&expand=info");
+            for (var live : all.properties()) {
+                if (!declared.has(live.getKey()) && live.getValue().at("/info/config").has(KIND)) {
+                    attempt("the removed connector " + live.getKey(), () -> stop(api, live.getKey(), live.getValue(), declared));
+                }
+            }
+            for (var each : declared.properties()) {
+                Connector connector = new Connector(api, each.getKey(), each.getValue(), all.path(each.getKey()));
+                attempt("the connector " + each.getKey(), () -> {
+                    switch (connector.setting(KIND)) {
+                        case "capture" -> Capture.run(connector);
+                        case "mirror" -> Mirror.run(connector);
+                        // It has a task only if the source has consumer groups.
+                        case "offsets" -> connector.run();
+                        default -> {
+                            connector.run();
+                            connector.requireTask();
+                        }
+                    }
+                });
+            }
+        }
+
+        /** Workers report even a stopped connector as failed once its plugin is gone. Deleting it keeps its offsets too. */
+        private static void stop(Api api, String name, JsonNode live, JsonNode declared) throws Exception {
+            String type = live.at("/info/config/connector.class").asText();
+            if (!live.at("/status/connector/state").asText().matches("STOPPED|FAILED") || !live.at("/status/tasks").isEmpty()) {
+                api.call("PUT", "/connectors/" + name + "/stop");
+                throw Difference.pending("it is stopping");
+            }
+            boolean keepsPlugin = type.startsWith("org.apache.kafka.") || declared.findValuesAsText("connector.class").contains(type);
+            if (!keepsPlugin || live.at("/status/connector/state").asText().equals("FAILED")) {
+                api.call("DELETE", "/connectors/" + name);
+            }
+        }
+
+        private void attempt(String subject, Step step) throws Exception {
+            try {
+                step.run();
+            } catch (Difference e) {
+                differences.put(subject, e);
+            } catch (IOException | SQLException e) {
+                differences.put(subject, Difference.pending(String.valueOf(e.getMessage())));
+            }
+        }
+
+        /** Returns whether waiting will change nothing. */
+        private boolean isSettled(Map<String, Instant> since) {
+            boolean isSettled = true;
+            for (var each : differences.entrySet()) {
+                Difference difference = each.getValue();
+                Instant first = since.computeIfAbsent(each.getKey() + difference.fix, key -> Instant.now());
+                if (first.plusSeconds(difference.patienceSeconds).isAfter(Instant.now())) {
+                    log("progress: " + each.getKey() + ": " + difference.getMessage());
+                    isSettled = false;
+                }
+            }
+            return isSettled;
+        }
+
+        /** Returns the exit code. */
+        private int report(Path terminationLog) throws IOException {
+            List<String> lines = new ArrayList<>();
+            differences.forEach((subject, each) -> lines.add(each.severity + ": " + subject + ": " + line(each.getMessage()) + "; fix: " + each.fix));
+            System.out.println(lines.isEmpty() ? "the connectors are as declared" : String.join("\n", lines));
+            Files.write(terminationLog, lines);
+            return differences.values().stream().anyMatch(each -> each.failsJob) ? 1 : 0;
+        }
+
+        static void log(String text) {
+            if (logged.add(text)) {
+                System.out.println(line(text));
+            }
+        }
+
+        /** Connect's messages quote the values of settings. */
+        private static String line(String text) {
+            String masked = text;
+            for (String secret : secrets) {
+                masked = secret.isEmpty() ? masked : masked.replace(secret, "***");
+            }
+            return masked.substring(0, Math.min(700, masked.length())).replaceAll("\\s+", " ");
+        }
+    }
+  Difference.java: |
+    /** Why a connector is not as declared. The Job reports it if it lasts for its patience. */
+    final class Difference extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final String severity;
+        final String fix;
+        final int patienceSeconds;
+        final boolean failsJob;
+
+        private Difference(String severity, String what, String fix, int patienceSeconds, boolean failsJob) {
+            super(what);
+            this.severity = severity;
+            this.fix = fix;
+            this.patienceSeconds = patienceSeconds;
+            this.failsJob = failsJob;
+        }
+
+        static Difference failure(String what, String fix, int patienceSeconds) {
+            return new Difference("error", what, fix, patienceSeconds, true);
+        }
+
+        /** An error whose fix may wait for this Job, as a migration in a later sync wave does. */
+        static Difference error(String what, String fix, int patienceSeconds) {
+            return new Difference("error", what, fix, patienceSeconds, false);
+        }
+
+        static Difference warning(String what, String fix, int patienceSeconds) {
+            return new Difference("warning", what, fix, patienceSeconds, false);
+        }
+
+        /** Something that passes by itself while servers start. */
+        static Difference pending(String what) {
+            return failure(what, "find the cause with statefulstack doctor --ask-servers", 600);
+        }
+    }
+  Mirror.java: |
+    import com.fasterxml.jackson.databind.JsonNode;
+    import java.time.*;
+    import java.util.*;
+    import java.util.concurrent.ExecutionException;
+    import org.apache.kafka.clients.admin.*;
+    import org.apache.kafka.clients.consumer.*;
+    import org.apache.kafka.common.*;
+    import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+    /** Runs a mirror's connector, and logs whether clients can move to the target. */
+    record Mirror(Connector connector, Admin source, Admin target) {
+        /** MirrorMaker counts as running even if it cannot reach the source. */
+        static void run(Connector connector) throws Exception {
+            connector.run();
+            try (Admin source = Admin.create(connector.resolved("source.cluster."));
+                    Admin target = Admin.create(connector.resolved("target.cluster."))) {
+                Connectors.log(connector.name() + " is " + new Mirror(connector, source, target).state());
+            } catch (ExecutionException | KafkaException e) {
+                throw Difference.error(
+                        "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs", 120);
+            }
+        }
+
+        private String state() throws Exception {
+            List<String> topics = source.listTopics().names().get().stream().filter(topic -> selects("topics", topic)).toList();
+            if (topics.isEmpty()) {
+                return "idle: the source shows no topic to copy";
+            }
+            connector.requireTask();
+            Set<TopicPartition> partitions = new HashSet<>();
+            source.describeTopics(topics).allTopicNames().get().forEach((topic, description) ->
+                    description.partitions().forEach(each -> partitions.add(new TopicPartition(topic, each.partition()))));
+            Map<TopicPartition, Long> copied = new HashMap<>();
+            for (JsonNode each : connector.api().call("GET", connector.path() + "/offsets").path("offsets")) {
+                copied.put(new TopicPartition(each.at("/partition/topic").asText(), each.at("/partition/partition").asInt()),
+                        each.at("/offset/offset").asLong());
+            }
+            copied.keySet().retainAll(partitions);
+            Optional<TopicPartition> behind = uncopied(partitions, copied);
+            if (behind.isPresent()) {
+                return "behind: " + behind.get() + " has records to copy";
+            }
+            List<String> groups = groupsWithoutOffsets(copied.keySet());
+            return groups.isEmpty() ? "ready for the cutover" : "behind: all records are copied, but not the offsets of the groups " + groups;
+        }
+
+        private boolean selects(String key, String name) {
+            return matches(key, name) && !matches(key + ".exclude", name);
+        }
+
+        private boolean matches(String key, String name) {
+            return name.matches(connector.setting(key).strip().replaceAll("\\s*,\\s*", "|"));
+        }
+
+        /** Reads on from the last copied record. Offsets alone prove nothing, because transactions leave gaps. */
+        private Optional<TopicPartition> uncopied(Set<TopicPartition> partitions, Map<TopicPartition, Long> copied) throws Exception {
+            Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
+            partitions.forEach(each -> latest.put(each, OffsetSpec.latest()));
+            // Unlike the consumer's end offsets, these include what waits behind an open transaction.
+            var ends = source.listOffsets(latest).all().get();
+            Properties config = connector.resolved("source.cluster.");
+            config.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest", "fetch.max.bytes", "1000000"));
+            try (var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                consumer.assign(partitions);
+                copied.forEach((partition, offset) -> consumer.seek(partition, offset + 1));
+                Instant deadline = Instant.now().plusSeconds(30);
+                while (true) {
+                    Optional<TopicPartition> unread = consumer.poll(Duration.ofSeconds(1)).partitions().stream().findAny();
+                    if (unread.isPresent()) {
+                        return unread;
+                    }
+                    unread = partitions.stream().filter(each -> consumer.position(each) != ends.get(each).offset()).findAny();
+                    if (unread.isEmpty() || Instant.now().isAfter(deadline)) {
+                        return unread;
+                    }
+                }
+            }
+        }
+
+        /** Such a group would start where auto.offset.reset says, which by default skips all records. */
+        @SuppressWarnings({"deprecation", "removal"}) // Kafka 4.0 has no listGroups.
+        private List<String> groupsWithoutOffsets(Set<TopicPartition> copied) throws Exception {
+            List<String> groups = new ArrayList<>();
+            for (var group : source.listConsumerGroups().all().get()) {
+                if (selects("groups", group.groupId())) {
+                    Set<TopicPartition> read = committed(source, group.groupId());
+                    read.retainAll(copied);
+                    if (!read.isEmpty() && !committed(target, group.groupId()).containsAll(read)) {
+                        groups.add(group.groupId());
+                    }
+                }
+            }
+            return groups;
+        }
+
+        private static Set<TopicPartition> committed(Admin cluster, String group) throws Exception {
+            var offsets = new HashMap<>(cluster.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());
+            offsets.values().removeIf(Objects::isNull);
+            return offsets.keySet();
+        }
+    }
+  check-logins.sh: |
+    # shellcheck shell=sh
+    # Runs its arguments if the Secret of each login names a user of that login: NAME, or NAME.2 after a rotation.
+    # Any other name could take over the administrator or another login. A login with a certificate has no user name.
+    set -eu
+
+    fail() {
+      echo "$*" >&2
+      exit 1
+    }
+
+    first_line() {
+      line=
+      [ ! -e "$secret/$1" ] || IFS= read -r line <"$secret/$1" || true
+      printf %s "$line"
+    }
+
+    check_name() {
+      user=$(first_line "$1")
+      case $user in
+        "$login" | "$login".[0-9] | "$login".[0-9][0-9] | "$login".[0-9][0-9][0-9]) ;;
+        *) fail "the key '$1' in the Secret of the login $login must be $login, or $login.2 with any number up to 999" ;;
+      esac
+    }
+
+    while read -r login; do
+      secret="/etc/statefulstack/logins/$login"
+      [ -d "$secret" ] || fail "the login $login was declared after this Job; a newer Job creates it"
+      [ ! -e "$secret/tls.crt" ] || continue
+      [ -s "$secret/password" ] || fail "the Secret of the login $login has no key 'password'; run statefulstack secrets --create"
+      check_name username
+      if [ -e "$secret/spare-username" ]; then
+        check_name spare-username
+        [ -s "$secret/spare-password" ] || fail "the Secret of the login $login has 'spare-username', but no 'spare-password'"
+        [ "$user" != "$(first_line username)" ] || fail "'username' and 'spare-username' of the login $login must differ"
+      fi
+    done <"/etc/statefulstack/desired-state/logins"
+    exec "$@"
+  connectors.json: |
+    {
+      "kafka": "shop/kafka",
+      "workers": [
+        "http://connect-0.connect-headless.shop.svc.cluster.local:8083",
+        "http://connect-1.connect-headless.shop.svc.cluster.local:8083"
+      ],
+      "masked": [],
+      "connectors": {}
+    }
+  logins: ""
+  run.sh: |
+    # shellcheck shell=sh
+    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
+    set -eu
+    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
+    shift
+    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -cp "$classes:$libraries" "$@"
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: connect-headless
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+spec:
+  selector:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/name: kafka-connect
+  ports:
+  - name: http
+    protocol: TCP
+    port: 8083
+    targetPort: 8083
+    appProtocol: http
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: connect
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+    app.kubernetes.io/version: "4.4.0"
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: connect
+      app.kubernetes.io/name: kafka-connect
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: connect
+        app.kubernetes.io/managed-by: statefulstack
+        app.kubernetes.io/name: kafka-connect
+      annotations:
+        statefulstack.dev/config-checksum: f8f4a8888c7811cb50ee85a991c96d67a8384140f5be6ff46664e8dbc761454b
+    spec:
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      containers:
+      - name: worker
+        image: apache/kafka:4.4.0
+        command:
+        - bash
+        - /etc/kafka-connect/start.sh
+        ports:
+        - name: http
+          protocol: TCP
+          containerPort: 8083
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: KAFKA_HEAP_OPTS
+          value: -Xmx1024m
+        - name: KAFKA_OPTS
+          value: -XX:+ExitOnOutOfMemoryError
+        - name: LOG_DIR
+          value: /tmp
+        - name: KAFKA_ADDRESS
+          value: kafka.shop.svc.cluster.local:9092
+        - name: KAFKA_PROTOCOL
+          value: PLAINTEXT
+        - name: KAFKA_GROUP_ID
+          value: connect
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: 500m
+            ephemeral-storage: 256Mi
+            memory: 2Gi
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: keystores
+          mountPath: /var/run/keystores
+        - name: config
+          readOnly: true
+          mountPath: /etc/kafka-connect
+        livenessProbe:
+          failureThreshold: 6
+          periodSeconds: 10
+          tcpSocket:
+            port: http
+          timeoutSeconds: 5
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /etc/kafka-connect/api.sh
+            - GET
+            - /health
+          failureThreshold: 3
+          periodSeconds: 10
+          timeoutSeconds: 10
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 180
+          periodSeconds: 5
+          tcpSocket:
+            port: http
+          timeoutSeconds: 5
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: keystores
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: config
+        configMap:
+          name: connect-config-f8f4a8888c
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: connect
+            app.kubernetes.io/name: kafka-connect
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/instance: connect
+            app.kubernetes.io/name: kafka-connect
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+  serviceName: connect-headless
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      partition: 0
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: connect-reconcile-705ea7d1
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    kustomize.toolkit.fluxcd.io/force: enabled
+spec:
+  backoffLimit: 20
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: connect
+        app.kubernetes.io/name: kafka-connect-reconcile
+    spec:
+      restartPolicy: OnFailure
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      initContainers:
+      - name: copy-kafka-client
+        image: apache/kafka:4.4.0
+        command:
+        - sh
+        - -c
+        - cp -f /opt/kafka/libs/kafka-clients-*.jar /opt/kafka/libs/slf4j-api-*.jar /opt/kafka/libs/lz4-java-*.jar /opt/kafka/libs/snappy-java-*.jar /opt/kafka/libs/zstd-jni-*.jar /opt/kafka/libs/jackson-core-*.jar /opt/kafka/libs/jackson-databind-*.jar /opt/kafka/libs/jackson-annotations-*.jar "$1"
+        - copy
+        - /copy
+        resources:
+          limits:
+            memory: 384Mi
+          requests:
+            cpu: 100m
+            memory: 384Mi
+        volumeMounts:
+        - name: kafka-client
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      containers:
+      - name: reconcile
+        image: eclipse-temurin:21.0.12_8-jdk-noble
+        command:
+        - sh
+        - /etc/statefulstack/desired-state/check-logins.sh
+        args:
+        - sh
+        - /etc/statefulstack/desired-state/run.sh
+        - /opt/statefulstack/kafka-client
+        - Connectors
+        - /etc/statefulstack/desired-state/connectors.json
+        - /etc/statefulstack/members-tls
+        - /dev/termination-log
+        env:
+        - name: KAFKA_ADDRESS
+          value: kafka.shop.svc.cluster.local:9092
+        - name: KAFKA_PROTOCOL
+          value: PLAINTEXT
+        - name: KAFKA_GROUP_ID
+          value: connect
+        - name: DESIRED_STATE_CHECKSUM
+          value: "68d0238be69e43f18b9183707611dd99b9519b2d0c669347301ba8a3a23acd71"
+        resources:
+          limits:
+            memory: 384Mi
+          requests:
+            cpu: 100m
+            ephemeral-storage: 192Mi
+            memory: 384Mi
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: kafka-client
+          readOnly: true
+          mountPath: /opt/statefulstack/kafka-client
+        - name: desired-state
+          readOnly: true
+          mountPath: /etc/statefulstack/desired-state
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 64Mi
+      - name: kafka-client
+        emptyDir:
+          sizeLimit: 128Mi
+      - name: desired-state
+        configMap:
+          name: connect-reconcile
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: connect-resync
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+spec:
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 20
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/instance: connect
+            app.kubernetes.io/name: kafka-connect-resync
+        spec:
+          restartPolicy: OnFailure
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          initContainers:
+          - name: copy-kafka-client
+            image: apache/kafka:4.4.0
+            command:
+            - sh
+            - -c
+            - cp -f /opt/kafka/libs/kafka-clients-*.jar /opt/kafka/libs/slf4j-api-*.jar /opt/kafka/libs/lz4-java-*.jar /opt/kafka/libs/snappy-java-*.jar /opt/kafka/libs/zstd-jni-*.jar /opt/kafka/libs/jackson-core-*.jar /opt/kafka/libs/jackson-databind-*.jar /opt/kafka/libs/jackson-annotations-*.jar "$1"
+            - copy
+            - /copy
+            resources:
+              limits:
+                memory: 384Mi
+              requests:
+                cpu: 100m
+                memory: 384Mi
+            volumeMounts:
+            - name: kafka-client
+              mountPath: /copy
+            terminationMessagePolicy: FallbackToLogsOnError
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+          containers:
+          - name: resync
+            image: eclipse-temurin:21.0.12_8-jdk-noble
+            command:
+            - sh
+            - /etc/statefulstack/desired-state/check-logins.sh
+            args:
+            - sh
+            - /etc/statefulstack/desired-state/run.sh
+            - /opt/statefulstack/kafka-client
+            - Connectors
+            - /etc/statefulstack/desired-state/connectors.json
+            - /etc/statefulstack/members-tls
+            - /dev/termination-log
+            env:
+            - name: KAFKA_ADDRESS
+              value: kafka.shop.svc.cluster.local:9092
+            - name: KAFKA_PROTOCOL
+              value: PLAINTEXT
+            - name: KAFKA_GROUP_ID
+              value: connect
+            resources:
+              limits:
+                memory: 384Mi
+              requests:
+                cpu: 100m
+                ephemeral-storage: 192Mi
+                memory: 384Mi
+            volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: kafka-client
+              readOnly: true
+              mountPath: /opt/statefulstack/kafka-client
+            - name: desired-state
+              readOnly: true
+              mountPath: /etc/statefulstack/desired-state
+            terminationMessagePolicy: FallbackToLogsOnError
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+          volumes:
+          - name: tmp
+            emptyDir:
+              sizeLimit: 64Mi
+          - name: kafka-client
+            emptyDir:
+              sizeLimit: 128Mi
+          - name: desired-state
+            configMap:
+              name: connect-reconcile
+          securityContext:
+            fsGroup: 1000
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 1000
+            runAsNonRoot: true
+            runAsUser: 1000
+            seccompProfile:
+              type: RuntimeDefault
+      activeDeadlineSeconds: 82800
+  schedule: 1-59/10 * * * *
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: connect
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: connect
+      app.kubernetes.io/name: kafka-connect
+  maxUnavailable: 1
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: connect
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+spec:
+  ingress:
+  - ports:
+    - protocol: TCP
+      port: 8083
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: connect
+          app.kubernetes.io/name: kafka-connect
+  - ports:
+    - protocol: TCP
+      port: 8083
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: connect
+          app.kubernetes.io/name: kafka-connect-reconcile
+  - ports:
+    - protocol: TCP
+      port: 8083
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: connect
+          app.kubernetes.io/name: kafka-connect-resync
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: connect
+      app.kubernetes.io/name: kafka-connect
+  policyTypes:
+  - Ingress

@@ -1,0 +1,94 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.plan.Connection;
+import dev.statefulstack.postgresql.Publication;
+import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.Purpose;
+import dev.statefulstack.stack.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The Debezium connector of {@code captures}. Source: debezium/debezium aad55199 PostgresConnectorTask, postgresql.adoc. */
+record Capture(String database, List<String> tables) implements Purpose {
+    static final String KIND = "capture";
+    static final ConnectOptions.Plugin DEBEZIUM = new ConnectOptions.Plugin(
+            "debezium-postgres", "quay.io/debezium/connect:3.7.1.Final", "/kafka/connect/debezium-connector-postgres");
+
+    /** Matches the settings that the Jobs depend on, or that would hide a gap. */
+    static final String FIXED =
+            "database\\.(hostname|port|dbname|user|password|ssl.*)|slot\\.(name|failover|drop.*)|publication\\..*|plugin\\.name"
+                    + "|(table|schema)\\.(in|ex)clude\\.list|topic\\.prefix|signal\\.data\\.collection|heartbeat\\.action\\.query|offset\\.mismatch\\.strategy";
+
+    @Override
+    public List<Demand<?>> demands(Settings worker) {
+        return List.of(new Demand<>(Publication.OPTION, new Publication(worker.name(), database, tables)));
+    }
+
+    static boolean isIn(Settings settings) {
+        return !new Connections(settings).purposes(Capture.class).isEmpty();
+    }
+
+    /** It begins with the login's name, so the login owns the topics. */
+    static String topicPrefix(String stack, String server, String database) {
+        return stack + "." + server + "." + database;
+    }
+
+    static List<Connector> connectors(Settings settings) {
+        Map<String, Wired<Capture>> servers = new TreeMap<>();
+        new Connections(settings)
+                .wired(Capture.class)
+                .forEach(each -> servers.put(each.server().name(), each));
+        return servers.values().stream()
+                .flatMap(each -> Publication.in(each.server().options()).stream()
+                        .filter(publication -> publication.login().equals(settings.name()))
+                        .map(publication -> connector(publication, each).configured(settings)))
+                .toList();
+    }
+
+    private static Connector connector(Publication publication, Wired<Capture> use) {
+        String name = publication.name();
+        Map<String, String> all = connection(use);
+        all.putAll(Connector.topicCreation());
+        all.put(Connector.KIND, KIND);
+        all.put(Connector.CLASS, "io.debezium.connector.postgresql.PostgresConnector");
+        all.put("database.dbname", publication.database());
+        all.put("table.include.list", String.join(",", publication.tables()).replace(".", "[.]"));
+        all.put("topic.prefix", topicPrefix(publication.login(), use.server().name(), publication.database()));
+        all.put("plugin.name", "pgoutput");
+        all.put("publication.name", name);
+        all.put("publication.autocreate.mode", "disabled");
+        all.put("slot.name", name);
+        all.put("slot.failover", "true");
+        all.put("offset.mismatch.strategy", "trust_offset");
+        all.put("topic.heartbeat.prefix", publication.login() + ".heartbeat");
+        all.put("heartbeat.interval.ms", "10000");
+        all.put("heartbeat.action.query", "UPDATE " + name + ".heartbeat SET at = now()");
+        all.put("signal.data.collection", name + ".signals");
+        all.put("incremental.snapshot.watermarking.strategy", "insert_delete");
+        // The default encodes bytes, which are unreadable without the scale in a schema.
+        all.put("decimal.handling.mode", "string");
+        return new Connector(KIND + "-" + use.server().name() + "-" + publication.database(), all);
+    }
+
+    /** It bypasses the pooler. */
+    private static Map<String, String> connection(Wired<Capture> use) {
+        Connection login = use.connection();
+        Map<String, String> all = new TreeMap<>();
+        all.put("database.hostname", use.server().dns().service(use.server().name()));
+        all.put("database.port", "5432");
+        all.put("database.user", WorkerConfig.reference(login, Connection.USERNAME));
+        all.put("database.password", WorkerConfig.reference(login, Connection.PASSWORD));
+        if (login.has(Connection.CA_FILE)) {
+            all.put("database.sslmode", "verify-full");
+            all.put("database.sslrootcert", login.reference(Connection.CA_FILE));
+        }
+        all.put("driver.targetServerType", "primary");
+        // A dead node closes no connection.
+        all.put("driver.socketTimeout", "120");
+        all.put(
+                "driver.options",
+                "-c statement_timeout=0 -c transaction_timeout=0 -c idle_session_timeout=0 -c idle_in_transaction_session_timeout=0");
+        return all;
+    }
+}

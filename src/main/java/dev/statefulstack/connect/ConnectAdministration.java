@@ -1,0 +1,65 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.health.Account;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.LoginShell;
+import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.SecurePaths;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The client is the function {@code connect-api}, which calls the REST API as a worker. */
+final class ConnectAdministration implements Administration {
+    @Override
+    public boolean isMember(Workload set) {
+        return KafkaConnect.isWorker(set);
+    }
+
+    @Override
+    public boolean storesData() {
+        return false;
+    }
+
+    @Override
+    public Leader leader() {
+        return Leader.NONE;
+    }
+
+    @Override
+    public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
+        return RoleCheck.ofMember(ConnectHealth.CONNECTORS, answer -> ConnectHealth.role(answer, pod));
+    }
+
+    @Override
+    public ClientShell shell(Workload set, String pod) {
+        return ClientShell.bash(
+                "connect-api() { bash " + ConnectPlanner.API + " \"$@\"; }; export -f connect-api",
+                "connect-api",
+                "GET",
+                "/connectors");
+    }
+
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        throw new UnusableInputException("Kafka Connect has no logins\n  fix: run the command without one");
+    }
+
+    @Override
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
+        return Nodes.contains(set.template(), SecurePaths.MEMBERS)
+                ? Forwarding.refused("the REST API accepts only the workers' certificate")
+                : Forwarding.of(
+                        "",
+                        List.of(),
+                        new Forwarding.Endpoint(
+                                ConnectSecurityMode.HTTP,
+                                "http://" + Forwarding.LOOPBACK + ":" + Forwarding.PORT + "/connectors",
+                                List.of("curl", Forwarding.Endpoint.URL),
+                                ""));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Role;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Asks a worker's REST API. */
+final class ConnectHealth {
+    private static final String SILENT = "the REST API does not answer";
+
+    static final HealthCheck WORKER = new HealthCheck(
+            ConnectPlanner.CONTAINER,
+            get("/health"),
+            "\"status\"|" + SILENT,
+            answer -> answer.contains("\"healthy\"")
+                    ? ""
+                    : answer.contains(SILENT)
+                            ? SILENT + "; the log shows whether the worker waits for Kafka"
+                            : "it has not joined the workers' group, or has lost Kafka");
+
+    /** A failed connector does not degrade the stack, because its fix may need a rolling update. */
+    static final HealthCheck CONNECTORS = HealthCheck.of(
+            ConnectPlanner.CONTAINER, get("/connectors?expand=status"), "(?m)^\\{|" + SILENT, ConnectHealth::facts);
+
+    private ConnectHealth() {}
+
+    private static List<String> get(String path) {
+        return List.of("bash", ConnectPlanner.API, "GET", path);
+    }
+
+    /** Stack traces can quote secrets, so they stay in the pod. */
+    private static List<Fact> facts(String answer) {
+        MapNode all = connectors(answer);
+        if (all == null) {
+            return answer.contains(SILENT)
+                    ? List.of()
+                    : List.of(Fact.problem("the state of the connectors is unknown"));
+        }
+        List<Fact> facts = new ArrayList<>();
+        for (MapNode.Entry entry : all.entries()) {
+            String name = entry.key().text();
+            List<String> states = new ArrayList<>(List.of(Nodes.text(entry.value(), "status", "connector", "state")));
+            Nodes.maps(entry.value(), "status", "tasks").forEach(task -> states.add(Nodes.text(task, "state")));
+            String[] next = get("/connectors/" + name + "/status").toArray(String[]::new);
+            if (states.contains("FAILED")) {
+                facts.add(Fact.problem("the connector " + name + " has failed")
+                        .aboutCluster()
+                        .why(
+                                "it moves no data. The CronJob restarts a declared connector every 10 minutes, and reports the cause")
+                        .next(next));
+            } else if (states.contains("UNASSIGNED")) {
+                facts.add(Fact.problem("the connector " + name + " waits for a worker")
+                        .aboutCluster()
+                        .why("the others take over the tasks of a worker a minute after it has left")
+                        .next(next));
+            }
+        }
+        return facts;
+    }
+
+    static List<Role> role(String answer, String pod) {
+        MapNode all = connectors(answer);
+        if (all == null) {
+            return List.of();
+        }
+        int tasks = all.entries().stream()
+                .flatMap(entry -> Nodes.maps(entry.value(), "status", "tasks").stream())
+                .filter(task -> Nodes.text(task, "state").equals("RUNNING")
+                        && Nodes.text(task, "worker_id").startsWith(pod + "."))
+                .toList()
+                .size();
+        return List.of(Role.other("runs " + Counts.of(tasks, "task")));
+    }
+
+    private static @Nullable MapNode connectors(String answer) {
+        return answer.lines()
+                .filter(line -> line.startsWith("{") && !line.startsWith("{\"error_code\""))
+                .findFirst()
+                .map(KafkaConnect::json)
+                .orElse(null);
+    }
+}

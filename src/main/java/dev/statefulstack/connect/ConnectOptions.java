@@ -1,0 +1,58 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.kafka.MirrorAccess;
+import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Option;
+import dev.statefulstack.stack.Purpose;
+import dev.statefulstack.stack.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The options of {@link KafkaConnectStack}. */
+final class ConnectOptions {
+    static final Option<Connector> CONNECTOR = Option.of("connector");
+    static final Option<Connector> CONNECTOR_CONFIG = Option.of("connectorConfig");
+
+    /** The name of the source, and the settings of its clients. */
+    static final Option<Connector> OUTSIDE_MIRROR = Option.of("mirrors");
+
+    static final Option<Plugin> PLUGIN = Option.of("plugin");
+    static final Option<String> SECRET_FILES = Option.of("secretFiles");
+    static final Option<KeyValue> CONFIG = Option.of("config");
+
+    record Plugin(String name, String image, String directory) {}
+
+    /** The purpose of {@code uses}. The workers' own Kafka is the target of their mirrors. */
+    record Plain(boolean isKafka) implements Purpose {
+        @Override
+        public List<Demand<?>> demands(Settings worker) {
+            boolean hasMirror = worker.options().setting(OUTSIDE_MIRROR) != null
+                    || !new Connections(worker).purposes(Mirror.class).isEmpty();
+            return isKafka && hasMirror
+                    ? List.of(new Demand<>(MirrorAccess.OPTION, new MirrorAccess(worker.name(), true)))
+                    : List.of();
+        }
+    }
+
+    private ConnectOptions() {}
+
+    /** Returns the calls of {@code uses} with a Kafka stack. With valid options, there are some, and they name the same. */
+    static List<Purpose.Wired<Plain>> kafka(Settings settings) {
+        return new Connections(settings)
+                .wired(Plain.class).stream()
+                        .filter(each -> each.purpose().isKafka())
+                        .toList();
+    }
+
+    /** Returns the plugins by name. */
+    static Map<String, Plugin> plugins(Settings settings) {
+        Map<String, Plugin> all = new TreeMap<>();
+        if (Capture.isIn(settings)) {
+            all.put(Capture.DEBEZIUM.name(), Capture.DEBEZIUM);
+        }
+        settings.options().values(PLUGIN).forEach(plugin -> all.put(plugin.name(), plugin));
+        return all;
+    }
+}

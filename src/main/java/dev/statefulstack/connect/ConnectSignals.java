@@ -1,0 +1,67 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.JmxAgent;
+import dev.statefulstack.monitoring.Panel;
+import dev.statefulstack.monitoring.Panel.Unit;
+import dev.statefulstack.monitoring.Signals;
+import java.util.List;
+
+/** Alerts and panels for the metrics that {@code templates/connect/metrics.yaml} names. */
+final class ConnectSignals {
+    private static final List<Alert> ALERTS = List.of(
+            Alert.critical(
+                    "ConnectorFailed",
+                    5,
+                    "sum by (connector) (kafka_connect_tasks{$own,state=\"failed\"}) > 0\nor sum by (connector) (kafka_connect_connector_state{$own,state=\"failed\"})",
+                    "The connector {{ $labels.connector }} or one of its tasks has failed.",
+                    "It moves no data. The CronJob restarts it every 10 minutes, and statefulstack status shows the cause."),
+            Alert.warning(
+                    "CaptureBehind",
+                    15,
+                    "kafka_connect_capture_lag_seconds{$own} > 300 and changes(kafka_connect_capture_lag_seconds{$own}[10m]) > 0",
+                    "Changes of {{ $labels.capture }} reach Kafka more than 5 minutes late.",
+                    "Its slot retains WAL meanwhile. Look for a large transaction, a slow standby or a busy worker."),
+            Alert.warning(
+                    "MirrorBehind",
+                    15,
+                    "max by (topic) (kafka_connect_mirror_lag_seconds{$own}) > 300",
+                    "The mirror copies records of {{ $labels.topic }} that are more than 5 minutes old.",
+                    "Losing the source would lose the newer ones. Raise tasks.max with .connectorConfig(...), or add workers."));
+
+    private static final List<Panel> PANELS = List.of(
+            Panel.by("state", "Connectors", Unit.NUMBER, "kafka_connect_connector_state{$own}"),
+            Panel.by("state", "Tasks", Unit.NUMBER, "kafka_connect_tasks{$own}"),
+            Panel.by(
+                    "connector",
+                    "Records into Kafka",
+                    Unit.PER_SECOND,
+                    Panel.rate("kafka_connect_source_records_total{$own}")),
+            Panel.by(
+                    "connector",
+                    "Records out of Kafka",
+                    Unit.PER_SECOND,
+                    Panel.rate("kafka_connect_sink_records_total{$own}")),
+            Panel.by(
+                    "connector",
+                    "Record errors",
+                    Unit.PER_SECOND,
+                    Panel.rate("kafka_connect_record_errors_total{$own}")),
+            Panel.by(
+                    "connector",
+                    "Skipped records",
+                    Unit.PER_SECOND,
+                    Panel.rate("kafka_connect_record_skipped_total{$own}")),
+            Panel.by("capture", "Lag of captures", Unit.SECONDS, "kafka_connect_capture_lag_seconds{$own}"),
+            new Panel(
+                    "Lag of mirrors",
+                    Unit.SECONDS,
+                    "{{topic}}",
+                    "max by (topic) (kafka_connect_mirror_lag_seconds{$own})"),
+            Panel.ofPods("Rebalances", Unit.PER_SECOND, Panel.rate("kafka_connect_rebalances_total{$own}")),
+            JmxAgent.HEAP);
+
+    static final Signals ALL = new Signals("KafkaConnect", ALERTS, PANELS);
+
+    private ConnectSignals() {}
+}

@@ -1,0 +1,120 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.kafka.AdminProgram;
+import dev.statefulstack.plan.AdminClient;
+import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.Container;
+import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.Peers;
+import dev.statefulstack.plan.Resources;
+import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.plan.Storage;
+import dev.statefulstack.plan.Template;
+import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The Job that maintains the connectors, with the program in {@code templates/connect/admin}. */
+final class ConnectState {
+    static final String FILE = "connectors.json";
+
+    private static final String DRIVER = "/opt/statefulstack/jdbc";
+
+    private ConnectState() {}
+
+    static DesiredState of(Settings settings) {
+        ConnectPlanner workers = new ConnectPlanner(settings);
+        ConnectSecurityMode mode = ConnectSecurityMode.of(settings);
+        Settings kafka = ConnectOptions.kafka(settings).get(0).server();
+        Map<String, Object> connectors = new TreeMap<>();
+        // Connect adds the name, and the Job compares all settings.
+        Connector.in(settings)
+                .forEach(each -> connectors.put(
+                        each.name(), each.with("name", each.name()).settings()));
+        List<Env> env = env(settings, connectors.toString());
+
+        Map<String, String> files = AdminProgram.files("Clients");
+        for (String name : List.of("Connectors", "Connector", "Capture", "Mirror", "Difference", "Api")) {
+            files.put(
+                    name + ".java",
+                    Template.load("connect/admin/" + name + ".java").fill());
+        }
+        files.put(
+                FILE,
+                Json.write(Json.object(
+                        "kafka",
+                        kafka.target().namespace() + "/" + kafka.name(),
+                        "workers",
+                        workers.identity().members(settings.dns()).stream()
+                                .map(each -> mode.advertised().name() + "://" + each.host() + ":"
+                                        + mode.advertised().number())
+                                .toList(),
+                        "masked",
+                        env.stream()
+                                .filter(each -> each.source() instanceof Env.SecretKey key
+                                        && !key.key().equals(SecurePaths.USERNAME))
+                                .map(Env::name)
+                                .toList(),
+                        "connectors",
+                        connectors)));
+
+        List<Storage.Copy> libraries = libraries(settings);
+        Container container = new Container(
+                DesiredState.JOB,
+                AdminProgram.image(kafka),
+                Container.Command.OF_IMAGE,
+                env,
+                new Resources("100m", null, "384Mi"),
+                ConnectPlanner.RESTRICTED);
+        Storage storage = new Storage(
+                List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)), workers.secrets(), libraries);
+        return new DesiredState(
+                new AdminClient(container, storage, mode.ports()),
+                files,
+                AdminProgram.command(
+                        libraries.stream().map(Storage.Copy::mountPath).toList(),
+                        SecurePaths.DESIRED_STATE,
+                        "Connectors",
+                        DesiredState.path(FILE),
+                        SecurePaths.MEMBERS,
+                        "/dev/termination-log"));
+    }
+
+    /** The Job connects as the connectors do, and masks their secrets in Connect's messages. */
+    private static List<Env> env(Settings settings, String connectors) {
+        List<Env> env = new ArrayList<>(new Connections(settings).env());
+        for (Setting<Env> call : settings.envSettings()) {
+            Env own = call.get().source() instanceof ClientView view
+                    ? Env.of(call.get().name(), view.address())
+                    : call.get();
+            if (own.source() instanceof Env.Text
+                    ? connectors.contains(WorkerConfig.reference(own.name()))
+                    : !(own.source() instanceof Peers || own.source() instanceof Env.Self)) {
+                env.add(own);
+            }
+        }
+        return env;
+    }
+
+    private static List<Storage.Copy> libraries(Settings settings) {
+        Storage.Copy kafka =
+                AdminProgram.apacheLibraries(settings, "jackson-core", "jackson-databind", "jackson-annotations");
+        ConnectOptions.Plugin debezium = ConnectOptions.plugins(settings).get(Capture.DEBEZIUM.name());
+        return debezium == null || !Capture.isIn(settings)
+                ? List.of(kafka)
+                : List.of(
+                        kafka,
+                        new Storage.Copy(
+                                "jdbc-driver",
+                                DRIVER,
+                                "16Mi",
+                                debezium.image(),
+                                debezium.directory() + "/postgresql-*.jar"));
+    }
+}

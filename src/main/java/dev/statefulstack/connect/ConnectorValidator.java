@@ -1,0 +1,185 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.check.Nearest;
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.redact.Span;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.Purpose;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Validates the declared connectors. Only the workers know a plugin's settings, so the Job reports mistakes in those. */
+final class ConnectorValidator extends ChecksBase {
+    private static final Rule ILLEGAL = Rule.fatal(
+            "connector-illegal", "the connector would not run, or could miss records without failing", "statefulstack");
+    private static final Rule VARIABLE = Rule.error(
+            "connector-variable-unknown", "Connect would use the reference itself as the value", "statefulstack");
+
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{env:([^}]*)}");
+    private static final int LONGEST_TOPIC = 249;
+
+    /** The kind of each connector, by name. */
+    private final Map<String, String> kinds = new TreeMap<>();
+
+    private final Set<String> variables = new TreeSet<>(List.of(Env.POD_NAME));
+
+    ConnectorValidator(Settings settings, Report report) {
+        super(settings, report);
+    }
+
+    void run() {
+        Connections connections = new Connections(settings);
+        connections.wired(Capture.class).forEach(this::checkTables);
+        // A server with errors has no variables and no connector, and reports them itself.
+        if (connections.wired(Purpose.class).size()
+                < connections.purposes(Purpose.class).size()) {
+            return;
+        }
+        connections.env().forEach(variable -> variables.add(variable.name()));
+        settings.envSettings().forEach(call -> variables.add(call.get().name()));
+        for (Connector each : Connector.in(settings)) {
+            if (kinds.put(each.name(), each.settings().getOrDefault(Connector.KIND, "")) != null) {
+                add(
+                        ILLEGAL,
+                        null,
+                        "two connectors are named " + each.name(),
+                        "rename one. To change a capture or a mirror, call .connectorConfig(...)");
+            }
+        }
+        for (Setting<Connector> call : settings.options().given(ConnectOptions.CONNECTOR)) {
+            checkDeclaration(call, Connector.CLASS);
+        }
+        for (Setting<Connector> call : settings.options().given(ConnectOptions.OUTSIDE_MIRROR)) {
+            checkDeclaration(call, "bootstrap.servers");
+        }
+        settings.options().given(ConnectOptions.CONNECTOR_CONFIG).forEach(this::checkOverride);
+        settings.options()
+                .given(ConnectOptions.CONFIG)
+                .forEach(call -> checkValue(call, call.get().key(), call.get().value()));
+    }
+
+    private void checkTables(Purpose.Wired<Capture> use) {
+        if (use.purpose().tables().isEmpty()) {
+            add(ILLEGAL, use.call(), "the call names no table", "add the tables, such as \"public.outbox\"");
+        }
+        for (String table : use.purpose().tables()) {
+            if (!table.matches("[\\w-]{1,63}\\.[\\w-]{1,63}")) {
+                add(
+                        ILLEGAL,
+                        use.call(),
+                        "'" + table + "' is not a schema and a table",
+                        table.matches("[\\w-]{1,63}")
+                                ? "write \"public." + table + "\""
+                                : "write schema.table with letters, digits, dashes and underscores, without quotes or wildcards");
+            } else if (Capture.topicPrefix(
+                                            settings.name(),
+                                            use.server().name(),
+                                            use.purpose().database())
+                                    .length()
+                            + table.length()
+                    >= LONGEST_TOPIC) {
+                add(
+                        ILLEGAL,
+                        use.call(),
+                        "the topic of " + table + " would have more than " + LONGEST_TOPIC + " characters",
+                        "give the stack a shorter name");
+            }
+        }
+    }
+
+    private void checkDeclaration(Setting<Connector> call, String required) {
+        Connector connector = call.get();
+        if (!connector.name().matches("\\w[\\w.-]{0,99}")) {
+            add(
+                    ILLEGAL,
+                    call,
+                    "'" + connector.name() + "' is not a valid name",
+                    "use up to 100 letters, digits, dots, dashes and underscores");
+        }
+        if (connector.settings().getOrDefault(required, "").isBlank()) {
+            add(ILLEGAL, call, required + " is missing", "add it to the call");
+        }
+        if (!connector.settings().getOrDefault("name", connector.name()).equals(connector.name())) {
+            add(ILLEGAL, call, "the settings have another name", "remove the setting name");
+        }
+        connector.settings().forEach((key, value) -> checkValue(call, key, value));
+    }
+
+    private void checkOverride(Setting<Connector> call) {
+        String name = call.get().name();
+        String kind = kinds.get(name);
+        if (kind == null) {
+            add(
+                    ILLEGAL,
+                    call,
+                    "the stack has no connector '" + name + "'",
+                    kinds.isEmpty()
+                            ? "declare it, or remove the call"
+                            : "name one of " + Counts.first(10, List.copyOf(kinds.keySet())));
+            return;
+        }
+        if (kind.equals(Mirror.OFFSETS)) {
+            add(
+                    ILLEGAL,
+                    call,
+                    "both connectors of a mirror share their settings",
+                    "name " + name.substring(0, name.lastIndexOf('.')));
+        }
+        String fixed = kind.equals(Capture.KIND) ? Capture.FIXED : kind.equals(Mirror.KIND) ? Mirror.FIXED : "";
+        call.get().settings().forEach((key, value) -> {
+            if (key.matches(fixed)
+                    || List.of("name", Connector.CLASS, Connector.KIND).contains(key)) {
+                add(
+                        ILLEGAL,
+                        call,
+                        "the stack computes " + key,
+                        "remove the call, or declare all settings yourself with .connector(...)");
+            } else if (kind.equals(Capture.KIND) && key.equals("snapshot.mode") && !value.matches("initial|no_data")) {
+                add(
+                        ILLEGAL,
+                        call,
+                        "this snapshot.mode would hide a gap, or stream no changes",
+                        "write initial or no_data");
+            }
+            checkValue(call, key, value);
+        });
+    }
+
+    private void checkValue(Setting<?> call, String key, String value) {
+        if (Redactor.isCredential(key, value)
+                || Redactor.secrets(key, value).stream().anyMatch(Span::isCertain)) {
+            add(
+                    SettingRules.SECRET,
+                    call,
+                    key + " contains a secret",
+                    "call .envFromSecret(\"NAME\", secret, key), and write ${env:NAME} in the value");
+        }
+        REFERENCE
+                .matcher(value)
+                .results()
+                .map(each -> each.group(1))
+                .filter(name -> !variables.contains(name))
+                .forEach(name -> {
+                    String meant = Nearest.to(name, variables);
+                    add(
+                            VARIABLE,
+                            call,
+                            key + " refers to " + name + ", which the workers do not have",
+                            meant.isEmpty()
+                                    ? "call .envFromSecret(\"" + name + "\", secret, key)"
+                                    : "did you mean " + meant + "?");
+                });
+    }
+}

@@ -1,0 +1,41 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.Relocation;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.text.yaml.YamlDocument;
+import dev.statefulstack.internal.text.yaml.YamlReader;
+import dev.statefulstack.kafka.Kafka;
+import dev.statefulstack.tree.MapNode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The system description of Kafka Connect. Its workers have Kafka's image, so only their labels identify them. */
+@Internal
+public final class KafkaConnect {
+    public static final SystemSpec SPEC = SystemSpec.of(Kafka.CONNECT)
+            .administration(new ConnectAdministration())
+            .healthChecks(
+                    (set, pod) -> isWorker(set) ? List.of(ConnectHealth.WORKER, ConnectHealth.CONNECTORS) : List.of())
+            .relocation(set -> isWorker(set)
+                    ? new Relocation(
+                            "give it another name, with which its connectors start without offsets, and its captures get new slots and topics",
+                            "The workers have no volumes")
+                    : Relocation.UNKNOWN)
+            .comparing(ConnectChange::check, Rule.in(ConnectChange.class));
+
+    private KafkaConnect() {}
+
+    static boolean isWorker(Workload set) {
+        return Nodes.contains(set.template(), ConnectPlanner.API);
+    }
+
+    /** Returns null unless the text is a JSON object. */
+    static @Nullable MapNode json(String text) {
+        List<YamlDocument> read = YamlReader.read(ConnectState.FILE, text).documents();
+        return read.isEmpty() ? null : read.get(0).root();
+    }
+}

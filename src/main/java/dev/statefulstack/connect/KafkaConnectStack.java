@@ -1,0 +1,244 @@
+package dev.statefulstack.connect;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.kafka.Kafka;
+import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.plan.Grant;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.DevelopmentShape;
+import dev.statefulstack.stack.JvmOptions;
+import dev.statefulstack.stack.MemoryUse;
+import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.ServerBase;
+import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.WorkerBase;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** Kafka Connect workers with declared connectors. They keep their state in the Kafka stack that they {@linkplain #uses use}. */
+@CheckReturnValue
+public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
+    private KafkaConnectStack(Options options) {
+        super(options);
+    }
+
+    /** Creates two workers. Their StatefulSet, their group and their logins get this name. */
+    public static KafkaConnectStack named(String name) {
+        return new KafkaConnectStack(options(name, Kafka.SPEC.defaultImage(), "500m", "2Gi"));
+    }
+
+    /**
+     * Connects the workers to a server of their environment, with a login and these grants. They need exactly one Kafka stack. For other servers, connectors can refer to the variables that an application would get.
+     */
+    public KafkaConnectStack uses(ServerBase<?> server, Grant... grants) {
+        return use(
+                "uses", server, listOf(grants), new ConnectOptions.Plain(server instanceof KafkaStack), listOf(grants));
+    }
+
+    /** Removes the connection and the grants that {@link #uses} added for this server. */
+    public KafkaConnectStack withoutUses(ServerBase<?> server) {
+        return withoutUse("withoutUses", server, ConnectOptions.Plain.class::isInstance, List.of());
+    }
+
+    /**
+     * Streams the rows and changes of these tables to Kafka, with the Debezium connector {@code capture-<server>-<database>}. It enables the server's {@code failoverSlots}. Calls add up.
+     *
+     * @param tables each with its schema and without quotes, such as {@code public.outbox}
+     */
+    public KafkaConnectStack captures(PostgreSqlStack server, String database, String... tables) {
+        List<String> arguments = new ArrayList<>(listOf(tables));
+        arguments.add(0, database);
+        return use("captures", server, List.of(Grant.read(database)), new Capture(database, listOf(tables)), arguments);
+    }
+
+    /** Removes the {@link #captures} of this database. */
+    public KafkaConnectStack withoutCaptures(PostgreSqlStack server, String database) {
+        return withoutUse(
+                "withoutCaptures",
+                server,
+                purpose ->
+                        purpose instanceof Capture capture && capture.database().equals(database),
+                Collections.singletonList(database));
+    }
+
+    /** Returns the topic of a captured table, such as {@code connect.db.orders.public.outbox}. */
+    public String topicOf(PostgreSqlStack server, String database, String table) {
+        return Capture.topicPrefix(name(), server.name(), database) + "." + table;
+    }
+
+    /** Copies the topics and consumer offsets of another Kafka stack under the same names, with the connector {@code mirror-<source>}. */
+    public KafkaConnectStack mirrors(KafkaStack source) {
+        return use("mirrors", source, List.of(), new Mirror(), List.of());
+    }
+
+    /** Mirrors a Kafka cluster outside the environment. The settings are those of a client, with at least {@code bootstrap.servers}. */
+    public KafkaConnectStack mirrors(String name, Map<String, String> settings) {
+        return put(ConnectOptions.OUTSIDE_MIRROR, Connector.of(name, settings), name, Connector.quoted(settings));
+    }
+
+    /** Removes the mirror of this stack. */
+    public KafkaConnectStack withoutMirrors(KafkaStack source) {
+        return withoutUse("withoutMirrors", source, Mirror.class::isInstance, List.of());
+    }
+
+    /** Removes the mirror of this outside cluster. */
+    public KafkaConnectStack withoutMirrors(String name) {
+        return unset(ConnectOptions.OUTSIDE_MIRROR, name, "withoutMirrors");
+    }
+
+    /** Declares a connector. A value can refer to a variable of {@link #envFromSecret} as <code>${env:NAME}</code>. */
+    public KafkaConnectStack connector(String name, String connectorClass, Map<String, String> settings) {
+        Connector connector = connectorClass == null ? null : Connector.of(name, settings);
+        return put(
+                ConnectOptions.CONNECTOR,
+                connector == null ? null : connector.with(Connector.CLASS, connectorClass),
+                name,
+                connectorClass,
+                Connector.quoted(settings));
+    }
+
+    /** Removes a {@link #connector}. It stops, and keeps its offsets. */
+    public KafkaConnectStack withoutConnector(String name) {
+        return discard(ConnectOptions.CONNECTOR_CONFIG, name).unset(ConnectOptions.CONNECTOR, name, "withoutConnector");
+    }
+
+    /** Sets or replaces one setting of a connector, also of a capture or a mirror. */
+    public KafkaConnectStack connectorConfig(String connector, String key, String value) {
+        return add(
+                ConnectOptions.CONNECTOR_CONFIG,
+                Connector.of(connector, Collections.singletonMap(key, value)),
+                connector,
+                key,
+                Connector.quoted(value));
+    }
+
+    /** Removes a setting that {@link #connectorConfig} added. */
+    public KafkaConnectStack withoutConnectorConfig(String connector, String key) {
+        return unsetMatching(
+                ConnectOptions.CONNECTOR_CONFIG,
+                each -> key != null
+                        && each.name().equals(connector)
+                        && each.settings().containsKey(key),
+                "withoutConnectorConfig",
+                connector,
+                key);
+    }
+
+    /**
+     * Copies a plugin's directory from an image whenever a worker starts. The image needs {@code cp}. The name {@code debezium-postgres} replaces the plugin of {@link #captures}.
+     */
+    public KafkaConnectStack plugin(String name, String image, String directory) {
+        return put(
+                ConnectOptions.PLUGIN,
+                name == null || image == null || directory == null
+                        ? null
+                        : new ConnectOptions.Plugin(name, image, directory),
+                name,
+                image,
+                directory);
+    }
+
+    /** Removes a {@link #plugin}. */
+    public KafkaConnectStack withoutPlugin(String name) {
+        return unset(ConnectOptions.PLUGIN, name, "withoutPlugin");
+    }
+
+    /** Mounts the keys of an existing Secret as files in {@code /etc/secrets/<secret>}, for settings that take a path. */
+    public KafkaConnectStack secretFiles(String secret) {
+        return put(ConnectOptions.SECRET_FILES, secret, secret);
+    }
+
+    /** Removes a mount that {@link #secretFiles} added. */
+    public KafkaConnectStack withoutSecretFiles(String secret) {
+        return unset(ConnectOptions.SECRET_FILES, secret, "withoutSecretFiles");
+    }
+
+    /** Sets a setting of the workers, such as {@code value.converter}. Changing it restarts them. */
+    public KafkaConnectStack config(String key, String value) {
+        return put(ConnectOptions.CONFIG, entry(key, value), key, value);
+    }
+
+    /** Removes a setting that {@link #config} added. */
+    public KafkaConnectStack withoutConfig(String key) {
+        return unset(ConnectOptions.CONFIG, key, "withoutConfig");
+    }
+
+    /** Adds one option to the workers' JVM. Calls add up. */
+    public KafkaConnectStack jvmOption(String option) {
+        return put(JvmOptions.OPTION, option, option);
+    }
+
+    /** Removes an option that {@link #jvmOption} added. */
+    public KafkaConnectStack withoutJvmOption(String option) {
+        return unset(JvmOptions.OPTION, option, "withoutJvmOption");
+    }
+
+    /** A missing array becomes a null argument, which a finding reports. */
+    private static <T> List<T> listOf(T[] values) {
+        return values == null ? Collections.singletonList(null) : Arrays.asList(values.clone());
+    }
+
+    @Override
+    protected KafkaConnectStack copy(Options options) {
+        return new KafkaConnectStack(options);
+    }
+
+    @Override
+    protected List<Rule> rules() {
+        List<Rule> rules = new ArrayList<>(
+                Rule.in(ConnectValidator.class, ConnectorValidator.class, SettingRules.class, JvmOptions.class));
+        rules.addAll(Connections.rules());
+        return rules;
+    }
+
+    @Override
+    protected void check(Settings settings, Report report) {
+        new ConnectValidator(settings, report).run();
+    }
+
+    @Override
+    protected SystemComparison changes() {
+        return KafkaConnect.SPEC.changes();
+    }
+
+    @Override
+    protected List<Rule> changeRules() {
+        return changes().rules();
+    }
+
+    @Override
+    protected DevelopmentShape development(DevelopmentShape shape) {
+        return shape.size("768Mi");
+    }
+
+    @Override
+    protected MemoryUse memoryUse(Settings settings) {
+        return MemoryUse.ofHeap(ConnectPlanner.heap(settings));
+    }
+
+    @Override
+    protected Signals signals(Settings settings) {
+        return ConnectSignals.ALL;
+    }
+
+    @Override
+    protected Plan plan(Settings settings) {
+        return new ConnectPlanner(settings).plan();
+    }
+
+    @Override
+    protected DesiredState desiredState(Settings settings) {
+        return ConnectState.of(settings);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.statefulstack.connect;
+
+import dev.statefulstack.kafka.MirrorAccess;
+import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.Purpose;
+import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The two MirrorMaker connectors of {@code mirrors}: one for records, and one for consumer offsets. They share their settings. */
+record Mirror() implements Purpose {
+    static final String KIND = "mirror";
+    static final String OFFSETS = "offsets";
+
+    /** Matches the settings that the Job and the cutover depend on. */
+    static final String FIXED =
+            "target\\.cluster\\..*|source\\.cluster\\.(alias|bootstrap\\.servers)|(topic|group)\\.filter\\.class|replication\\.policy\\..*|sync\\.topic\\.acls\\.enabled";
+
+    private static final String PACKAGE = "org.apache.kafka.connect.mirror.";
+    private static final String EXCLUDE = "topics.exclude";
+    private static final String INTERNAL = MirrorAccess.LEDGER
+            + ",__.*,[.].*,mm2.*[.]internal,.*[.]checkpoints[.]internal,(.*[.])?connect-(configs|offsets|status)";
+
+    @Override
+    public List<Demand<?>> demands(Settings worker) {
+        return List.of(new Demand<>(MirrorAccess.OPTION, new MirrorAccess(worker.name(), false)));
+    }
+
+    static List<Connector> connectors(Settings settings) {
+        Set<Connector> sources = new LinkedHashSet<>(settings.options().values(ConnectOptions.OUTSIDE_MIRROR));
+        new Connections(settings)
+                .wired(Mirror.class)
+                .forEach(each ->
+                        sources.add(new Connector(each.server().name(), WorkerConfig.client(each.connection()))));
+        List<Connector> all = new ArrayList<>();
+        for (Connector source : sources) {
+            Connector records =
+                    new Connector(KIND + "-" + source.name(), defaults(source, settings)).configured(settings);
+            String excluded = records.settings().getOrDefault(EXCLUDE, "");
+            records = records.with(EXCLUDE, excluded.isBlank() ? INTERNAL : INTERNAL + "," + excluded);
+            all.add(records.with(Connector.KIND, KIND).with(Connector.CLASS, PACKAGE + "MirrorSourceConnector"));
+            all.add(new Connector(records.name() + "." + OFFSETS, records.settings())
+                    .with(Connector.KIND, OFFSETS)
+                    .with(Connector.CLASS, PACKAGE + "MirrorCheckpointConnector"));
+        }
+        return all;
+    }
+
+    private static Map<String, String> defaults(Connector source, Settings settings) {
+        Map<String, String> all = new TreeMap<>();
+        source.settings().forEach((key, value) -> all.put("source.cluster." + key, value));
+        WorkerConfig.client(ConnectOptions.kafka(settings).get(0).connection())
+                .forEach((key, value) -> all.put("target.cluster." + key, value));
+        all.put("source.cluster.alias", source.name());
+        all.put("target.cluster.alias", settings.name() + "-target");
+        all.put("topics", ".*");
+        all.put("groups", ".*");
+        all.put("groups.exclude", "console-consumer-.*,__.*");
+        all.put("replication.policy.class", PACKAGE + "IdentityReplicationPolicy");
+        all.put("source.consumer.isolation.level", "read_committed");
+        // The source may be read-only, or lost.
+        all.put("offset-syncs.topic.location", "target");
+        all.put("sync.group.offsets.enabled", "true");
+        // The target's Job maintains both. A new topic still starts with the source's settings.
+        all.put("sync.topic.acls.enabled", "false");
+        all.put("sync.topic.configs.enabled", "false");
+        for (String part : List.of("key", "value", "header")) {
+            all.put(part + ".converter", "org.apache.kafka.connect.converters.ByteArrayConverter");
+        }
+        for (String topic : List.of("", "offset-syncs.topic.", "checkpoints.topic.")) {
+            all.put(topic + "replication.factor", "-1");
+        }
+        for (String step : List.of("refresh.topics", "refresh.groups", "emit.checkpoints", "sync.group.offsets")) {
+            all.put(step + ".interval.seconds", step.startsWith("refresh") ? "30" : "10");
+        }
+        return all;
+    }
+}

@@ -1,0 +1,31 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.stack.Option;
+import java.util.List;
+
+/** The ACLs of a login that mirrors topics. It must see topics and groups that nobody has declared, so no grant covers them. */
+@Internal
+public record MirrorAccess(String login, boolean isTarget) {
+    public static final Option<MirrorAccess> OPTION = Option.of("mirrors");
+
+    /** The topic that no mirror may copy: the target's Job would take the source's users and ACLs for its own. */
+    public static final String LEDGER = KafkaState.LEDGER;
+
+    /** Returns its lines in the {@link Declarations}. */
+    List<String> lines() {
+        List<String> permissions = isTarget
+                ? List.of(
+                        "READ TOPIC",
+                        "DESCRIBE_CONFIGS TOPIC",
+                        "WRITE TOPIC",
+                        "CREATE TOPIC",
+                        "ALTER TOPIC",
+                        "ALTER_CONFIGS TOPIC",
+                        "READ GROUP")
+                : List.of("READ TOPIC", "DESCRIBE_CONFIGS TOPIC", "DESCRIBE GROUP");
+        return permissions.stream()
+                .map(each -> "acl " + login + " LITERAL " + each + " *")
+                .toList();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.plan.Template;
+import dev.statefulstack.stack.Option;
+import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code failoverSlots} adds to a stack. {@code templates/postgresql/slots.py} has the members' part. */
+final class FailoverSlots {
+    static final Option<Boolean> OPTION = Option.of("failoverSlots");
+    static final String SCRIPT = Patroni.FOLDER + "slots.py";
+
+    private static final String JOB = "captures.sh";
+
+    private FailoverSlots() {}
+
+    /** Returns the call that enables them; null if there is none. */
+    static @Nullable Setting<?> call(Options options) {
+        Setting<?> own = options.setting(OPTION);
+        return own != null ? own : options.setting(Publication.OPTION);
+    }
+
+    static boolean areIn(Options options) {
+        return call(options) != null;
+    }
+
+    static boolean areIn(Workload set) {
+        return Nodes.contains(set.template(), SCRIPT);
+    }
+
+    static Map<String, String> parameters() {
+        Map<String, String> all = new TreeMap<>();
+        all.put("wal_level", "logical");
+        all.put("sync_replication_slots", "on");
+        all.put("hot_standby_feedback", "on");
+        return all;
+    }
+
+    /** The Job has this part even without a capture, because it drops the slot of a removed one. */
+    static DesiredState addTo(DesiredState logins, Options options) {
+        Map<String, String> files = new TreeMap<>(logins.files());
+        files.put(JOB, Template.load("postgresql/" + JOB).fill("password", SecurePaths.ADMIN_PASSWORD));
+        files.put("capture.sql", Template.load("postgresql/capture.sql").fill());
+        files.put("no-timeouts.sh", Timeouts.PRINT_OPTIONS);
+        files.put(
+                Publication.FILE,
+                Publication.in(options).stream().map(Publication::line).collect(Collectors.joining()));
+        List<String> command = new ArrayList<>(List.of("bash", DesiredState.path(JOB)));
+        command.addAll(logins.command());
+        return new DesiredState(logins.client(), files, command);
+    }
+}

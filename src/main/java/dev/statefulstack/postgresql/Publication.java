@@ -1,0 +1,49 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.Sha256;
+import dev.statefulstack.stack.Option;
+import dev.statefulstack.stack.Options;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The tables of one database whose changes a login captures. */
+@Internal
+public record Publication(String login, String database, List<String> tables) {
+    public static final Option<Publication> OPTION = Option.of("captures");
+
+    /** The Job's input: a line for each publication, which begins with its name. */
+    static final String FILE = "captures";
+
+    /** Returns the name of the publication, its slot and its schema. */
+    public String name() {
+        String name = "capture_" + login + "_" + database;
+        if (name.matches("[a-z0-9_]{1,63}")) {
+            return name;
+        }
+        // A slot's name has no other characters.
+        String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
+        return plain.substring(0, Math.min(54, plain.length())) + "_"
+                + HexFormat.of().formatHex(Sha256.of(name), 0, 4);
+    }
+
+    /** Returns a server's publications, with the tables of all calls. */
+    public static List<Publication> in(Options server) {
+        Map<String, Publication> all = new TreeMap<>();
+        for (Publication each : server.values(OPTION)) {
+            Set<String> tables = new TreeSet<>(each.tables);
+            tables.addAll(all.getOrDefault(each.name(), each).tables);
+            all.put(each.name(), new Publication(each.login, each.database, List.copyOf(tables)));
+        }
+        return List.copyOf(all.values());
+    }
+
+    String line() {
+        return String.join(" ", name(), database, login + ":owner", String.join(",", tables)) + "\n";
+    }
+}

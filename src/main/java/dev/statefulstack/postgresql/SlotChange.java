@@ -1,0 +1,126 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.Spot;
+import dev.statefulstack.change.StatefulSetPair;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.plan.Task;
+import dev.statefulstack.tree.MapNode;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** How a change affects logical replication slots. */
+record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
+    private static final Rule WAL_LEVEL = Rule.warning(
+            "postgres-wal-level-lowered",
+            "logical replication ends, and a member that still has a logical slot does not start",
+            "statefulstack");
+    private static final Rule LOST = Rule.warning(
+            "postgres-logical-slots-lost",
+            "a rolling update moves the primary, and the consumer of a slot that does not follow fails or misses changes",
+            "statefulstack");
+    private static final Rule LEFT = Rule.error(
+            "postgres-capture-slot-left",
+            "a slot without a consumer retains WAL, and keeps its member from starting with a lower wal_level",
+            "statefulstack");
+    private static final Rule DROPPED = Rule.warning(
+            "postgres-capture-removed",
+            "the changes that have not reached Kafka yet go with the slot",
+            "statefulstack");
+
+    /** Takes both versions of the members' configuration. A major upgrade looks for slots itself. */
+    void check(MapNode was, MapNode is, boolean isSameMajor) {
+        Spot spot = set.pair().spot("spec", "template");
+        Set<String> removed = captures(versions.before());
+        removed.removeAll(captures(versions.after()));
+        String slots = String.join(", ", removed);
+        boolean had = FailoverSlots.areIn(set.before());
+        boolean has = FailoverSlots.areIn(set.after());
+        if (!removed.isEmpty() && !has) {
+            verdicts.add(
+                    Effect.AT_RISK,
+                    LEFT,
+                    spot,
+                    "the last capture is removed together with the Job that would drop its slot " + slots
+                            + (isLogical(is) ? "" : ", and members that have the slot would not start"),
+                    "call .failoverSlots() on " + set.after().name() + " in the same change");
+        } else if (!removed.isEmpty()) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    DROPPED,
+                    spot,
+                    "the Job drops the slot " + slots,
+                    Remedy.steps()
+                            .deletingData()
+                            .before(
+                                    "drop-slots",
+                                    "This change drops the slot " + slots
+                                            + ". If consumers need its last changes, stop the writers and let it catch up first.",
+                                    List.of(Actions.notice())));
+        } else if (isLogical(was) && !isLogical(is)) {
+            verdicts.add(
+                    Effect.AT_RISK,
+                    WAL_LEVEL,
+                    spot,
+                    "wal_level: logical -> replica",
+                    "keep " + (had ? ".failoverSlots()" : ".config(\"wal_level\", \"logical\")")
+                            + ". Or retire the consumers, and drop the logical slots on every member first: a former primary keeps its own");
+        } else if (isLogical(was) && !(had && has) && isSameMajor && movesPrimary()) {
+            verdicts.add(
+                    Effect.AT_RISK,
+                    LOST,
+                    spot,
+                    "wal_level is logical, and the logical slots do not follow the primary in this change. plan --live names them",
+                    "stop the writers, let the consumers catch up, and create their slots again afterwards."
+                            + (has ? "" : " For later updates, call .failoverSlots()."));
+        }
+        if (had && !has) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    LOST,
+                    spot,
+                    "the members no longer maintain synchronized_standby_slots",
+                    Remedy.steps()
+                            .after(
+                                    "reset-standby-slots",
+                                    "Reset synchronized_standby_slots on each member.",
+                                    set.after().pods().stream()
+                                            .map(pod -> Actions.exec(
+                                                    set.after(),
+                                                    pod,
+                                                    Server.first(set.after()).text("name"),
+                                                    "psql",
+                                                    "-c",
+                                                    "ALTER SYSTEM RESET synchronized_standby_slots",
+                                                    "-c",
+                                                    "SELECT pg_reload_conf()"))
+                                            .toList()));
+        }
+    }
+
+    private boolean movesPrimary() {
+        return set.before().replicas() > 1 && (verdicts.restarts(set.pair()) || versions.movesVolumes(set.after()));
+    }
+
+    private static boolean isLogical(MapNode file) {
+        return Nodes.text(file, "shared", "postgresql", "parameters", "wal_level")
+                .equals("logical");
+    }
+
+    private Set<String> captures(Documents manifests) {
+        return manifests.named(set.after().namespace(), Task.name(set.after().name(), DesiredState.JOB)).stream()
+                .flatMap(map -> Nodes.text(map.root(), "data", Publication.FILE).lines())
+                .map(line -> line.split(" ", 2)[0])
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Asks the members about logical replication slots. */
+final class SlotHealth {
+    private SlotHealth() {}
+
+    /** The primary answers for all members. */
+    static List<HealthCheck> checks(Workload set) {
+        return FailoverSlots.areIn(set)
+                ? List.of(HealthCheck.of(
+                        Server.first(set).text("name"),
+                        List.of("python3", FailoverSlots.SCRIPT, "check"),
+                        "slots checked",
+                        SlotHealth::facts))
+                : List.of();
+    }
+
+    static List<Fact> facts(String answer) {
+        List<Fact> facts = new ArrayList<>();
+        for (String line : answer.lines().toList()) {
+            String[] words = line.split(" ", -1);
+            if (words.length == 3 && words[0].equals("uncopied")) {
+                facts.add(
+                        Fact.degraded("it shows no usable copy of the logical slot " + words[1])
+                                .about(words[2])
+                                .why(
+                                        "promoting it would lose the slot. A new copy becomes usable when the slot's consumer makes progress, so check that the consumer runs"));
+            } else if (words.length == 3 && words[0].equals("invalid")) {
+                facts.add(Fact.problem("the logical slot " + words[1] + " is invalidated (" + words[2] + ")")
+                        .aboutCluster()
+                        .why("its consumer has missed changes, and needs a new slot and a new snapshot"));
+            } else if (line.equals("outdated")) {
+                facts.add(
+                        Fact.problem("synchronized_standby_slots differs from the synchronous standbys")
+                                .why(
+                                        "consumers stall, or get changes that a failover can lose. If it lasts, look for a rejected ALTER SYSTEM in the log"));
+            }
+        }
+        return facts;
+    }
+
+    /** Names the primary's slots that no standby copies. */
+    static HealthCheck lostWithPrimary(Workload set) {
+        String query =
+                "SELECT concat('slots:', string_agg(' ' || slot_name, '' ORDER BY slot_name)) FROM pg_replication_slots"
+                        + " WHERE slot_type = 'logical' AND NOT temporary"
+                        + (FailoverSlots.areIn(set) ? " AND NOT failover" : "");
+        String fix = (FailoverSlots.areIn(set) ? "create" : "call .failoverSlots(), and create")
+                + " the slot with the option failover";
+        return HealthCheck.of(
+                Server.first(set).text("name"),
+                List.of("psql", "-XAt", "-c", query),
+                "(?m)^slots:",
+                answer -> answer.lines()
+                        .filter(line -> line.startsWith("slots: "))
+                        .flatMap(line -> Stream.of(line.split(" ", -1)).skip(1))
+                        .map(slot -> Fact.problem("the logical slot " + slot
+                                        + " does not follow the primary, so its consumer fails or misses changes")
+                                .why(fix))
+                        .toList());
+    }
+}

@@ -1,0 +1,113 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.check.Nearest;
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Validates {@code failoverSlots}, and the captures that enable it. */
+final class SlotValidator extends ChecksBase {
+    private static final Rule UNFIT = Rule.fatal(
+            "postgres-failover-slots-unfit",
+            "a logical slot would not follow the primary, so its consumer would fail or miss changes",
+            "PostgreSQL documentation: logical replication failover");
+    private static final Rule DATABASE = Rule.warning(
+            "postgres-capture-database-unknown",
+            "the capture waits until somebody creates the database",
+            "statefulstack");
+
+    private static final int SINCE = 17;
+
+    /** Patroni's default for max_replication_slots and max_wal_senders. */
+    private static final String LIMIT = "10";
+
+    SlotValidator(Settings settings, Report report) {
+        super(settings, report);
+    }
+
+    void run() {
+        Options options = settings.options();
+        Setting<?> call = FailoverSlots.call(options);
+        if (call == null) {
+            return;
+        }
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        if (version != null && version.major() < SINCE) {
+            add(
+                    UNFIT,
+                    call,
+                    "PostgreSQL " + version.major() + " cannot copy slots to its standbys",
+                    "upgrade to " + SINCE + " or later first");
+        }
+        if (settings.replicas() > 1 && options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) == null) {
+            add(
+                    UNFIT,
+                    call,
+                    "replication is asynchronous, so a consumer can be ahead of the next primary",
+                    "call .synchronousReplication() on " + settings.name());
+        }
+        options.given(PostgreSqlStack.CONFIG).forEach(this::checkParameter);
+        options.given(Publication.OPTION).forEach(this::checkCapture);
+        int needed = settings.replicas() + Publication.in(options).size();
+        for (String key : List.of("max_replication_slots", "max_wal_senders")) {
+            String limit = PostgreSqlConfig.custom(options).getOrDefault(key, LIMIT);
+            if (Names.isDecimal(limit, 9) && Integer.parseInt(limit) < needed) {
+                add(
+                        UNFIT,
+                        call,
+                        key + " is " + limit + ", and the members and captures need " + needed,
+                        "call .config(\"" + key + "\", \"" + 2 * needed + "\") on " + settings.name());
+            }
+        }
+    }
+
+    private void checkParameter(Setting<KeyValue> line) {
+        String key = line.get().key();
+        String needed = key.equals("allow_alter_system")
+                ? "on"
+                : FailoverSlots.parameters().get(key);
+        if (key.equals("synchronized_standby_slots")
+                || (needed != null && !needed.equals(line.get().value()))) {
+            add(
+                    UNFIT,
+                    line,
+                    needed == null ? "the members maintain this parameter" : "failover slots need the value " + needed,
+                    "remove the call");
+        }
+    }
+
+    private void checkCapture(Setting<Publication> call) {
+        if (settings.options().find(PostgreSqlStack.ETCD) != null) {
+            add(
+                    UNFIT,
+                    call,
+                    "Debezium needs the primary's Service, and with etcd there is none",
+                    "remove .leaderIn(...) from " + settings.name());
+        }
+        Set<String> known = new TreeSet<>();
+        settings.security().logins().forEach(login -> known.add(PostgreSqlLogins.database(login.name())));
+        settings.options().values(PostgreSqlStack.DATABASE).forEach(database -> known.add(database.name()));
+        String database = call.get().database();
+        if (!known.contains(database)) {
+            String meant = Nearest.to(database, known);
+            add(
+                    DATABASE,
+                    call,
+                    "the stack declares no database '" + database + "'",
+                    meant.isEmpty()
+                            ? "name the database of a login, or of .database(...)"
+                            : "did you mean \"" + meant + "\"?");
+        }
+    }
+}

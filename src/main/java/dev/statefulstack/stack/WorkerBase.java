@@ -1,0 +1,63 @@
+package dev.statefulstack.stack;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.plan.Grant;
+import dev.statefulstack.plan.Plan;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The base class of built-in systems that store no data, and work for the servers of their environment.
+ *
+ * @param <S> the concrete stack type, which each option returns
+ */
+@CheckReturnValue
+@Internal
+public abstract class WorkerBase<S extends WorkerBase<S>> extends StackBase<S> {
+    protected WorkerBase(Options options) {
+        super(options.orElse(CommonOptions.REPLICAS, 2));
+    }
+
+    /** Returns the options of a new stack, which has no volume. */
+    protected static Options options(String name, String image, String cpu, String memory) {
+        return options(name, cpu, memory).orElse(CommonOptions.IMAGE, image);
+    }
+
+    /** Returns the work that a Job gives to the workers. */
+    protected abstract DesiredState desiredState(Settings settings);
+
+    /** The CronJob also restarts failed work, which cannot wait for an hour. */
+    @Override
+    final Plan completePlan(Settings settings) {
+        return ServerPlanner.withJobs(
+                plan(settings), desiredState(settings), false, settings, settings.minute() % 10 + "-59/10");
+    }
+
+    /**
+     * Records the use of a server.
+     *
+     * @param arguments those of the user's call after the server
+     */
+    protected final S use(String method, ServerBase<?> server, List<Grant> grants, Purpose purpose, List<?> arguments) {
+        List<@Nullable Object> all = Use.arguments(server, arguments);
+        return unset(ApplicationOptions.WIRING)
+                .add(
+                        ApplicationOptions.USES.called(method),
+                        all.contains(null) ? null : Use.of(server, grants, purpose),
+                        all.toArray());
+    }
+
+    /** Undoes {@link #use}. */
+    protected final S withoutUse(
+            String method, ServerBase<?> server, Predicate<@Nullable Purpose> matches, List<?> arguments) {
+        return unset(ApplicationOptions.WIRING)
+                .unsetMatching(
+                        ApplicationOptions.USES,
+                        use -> use.isOf(server) && matches.test(use.purpose()),
+                        method,
+                        Use.arguments(server, arguments).toArray());
+    }
+}

@@ -1,0 +1,18 @@
+# Kafka with MirrorMaker, Debezium's plugin where its image has it, and Kafka's example connectors as a plugin. All of Maven Central.
+. "${here:?}/images/kafka/apache.sh"
+maven kafka-connect
+apache_kafka kafka-connect
+
+download() {
+  once "${cache:?}/${1//:/-}" mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy "-Dartifact=$1" -DoutputDirectory=.
+  downloaded=$cache/${1//:/-}
+}
+
+mkdir -p debezium/kafka/connect files/plugin/lib
+download io.debezium:debezium-connector-postgres:3.7.1.Final:tar.gz:plugin
+tar --no-same-owner -C debezium/kafka/connect -xf "$downloaded"/*.tar.gz
+image quay.io/debezium/connect:3.7.1.Final '"Env":["PATH='"${path:?}"'"]' base debezium
+
+download org.apache.kafka:connect-file:4.3.1
+cp "$downloaded"/*.jar files/plugin/lib
+image test/file-plugin:1 '"Env":["PATH='"$path"'"]' base files

@@ -1,0 +1,34 @@
+package dev.statefulstack.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.manifest.Workload;
+import org.junit.jupiter.api.Test;
+
+class SlotHealthTest {
+    /** Only a missing copy holds up a procedure. An invalid slot has nothing left to lose. */
+    @Test
+    void aMissingCopyDegradesItsMember() {
+        assertThat(SlotHealth.facts("uncopied a db-1\ninvalid b wal_removed\nslots checked\n"))
+                .extracting(Fact::kind, Fact::pod)
+                .containsExactly(tuple(Fact.Kind.DEGRADED, "db-1"), tuple(Fact.Kind.PROBLEM, Fact.CLUSTER));
+    }
+
+    @Test
+    void anErrorIsNoEvidenceThatNoSlotIsLost() {
+        var documents = StatefulStack.lint()
+                .text("db.yaml", StatefulStack.postgresql("db").yaml())
+                .run()
+                .documents();
+        HealthCheck question =
+                SlotHealth.lostWithPrimary(Workload.statefulSetsIn(documents).get(0));
+
+        assertThat(question.problem().apply("slots: a b\n")).contains("slot a does not", "slot b does not");
+        assertThat(question.problem().apply("slots:\n")).isEmpty();
+        assertThat(question.isAnsweredBy("error: " + question.program())).isFalse();
+    }
+}

@@ -1,0 +1,39 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: db
+  namespace: production
+spec:
+  serviceName: db-headless
+  replicas: 1
+  selector:
+    matchLabels: {app: db}
+  template:
+    metadata:
+      labels: {app: db}
+      annotations: {statefulstack.dev/config-checksum: old}
+    spec:
+      containers:
+      - name: db
+        image: example.com/patroni:18.4
+        command: [python3, /etc/patroni/member.py]
+        lifecycle: {preStop: {exec: {command: [python3, /etc/patroni/slots.py, hand-over]}}}
+        env:
+        - {name: PATRONI_SCOPE, value: db-patroni}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: db-config
+  namespace: production
+data:
+  etc.patroni.stack.json: '{"shared": {"postgresql": {"parameters": {"wal_level": "logical"}}}}'
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: db-reconcile
+  namespace: production
+  labels: {app.kubernetes.io/managed-by: statefulstack}
+data:
+  captures: 'capture_connect_orders orders connect:owner public.outbox'

@@ -1,0 +1,64 @@
+-- Prepares one capture. Its schema, publication and slot have the same name.
+-- Debezium creates the slot, because only then does its snapshot end exactly where the slot begins.
+BEGIN;
+SELECT NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = :'name' AND nspowner = 'postgres'::regrole) AS is_new \gset
+\if :is_new
+  CREATE SCHEMA :"name";
+  COMMENT ON SCHEMA :"name" IS :'mark';
+  -- Debezium updates this row, so that the slot of a quiet database advances.
+  CREATE TABLE :"name".heartbeat (id int PRIMARY KEY, at timestamptz);
+  INSERT INTO :"name".heartbeat VALUES (1, now());
+  CREATE TABLE :"name".signals (id text PRIMARY KEY, type text NOT NULL, data text);
+  -- A table leaves the publication when a migration replaces it. This list notices that.
+  CREATE TABLE :"name".published (name text PRIMARY KEY, has_gap boolean NOT NULL DEFAULT false);
+  -- The owner's pg_dump must keep working.
+  GRANT USAGE ON SCHEMA :"name" TO PUBLIC;
+  GRANT SELECT ON ALL TABLES IN SCHEMA :"name" TO PUBLIC;
+\endif
+SELECT format('CREATE PUBLICATION %I WITH (publish_via_partition_root)', :'name')
+WHERE :'name' NOT IN (SELECT pubname FROM pg_publication) \gexec
+
+-- Migrations wait for this Job, so it cannot wait for their tables. Connect's Job does, with these functions.
+SELECT format($$
+  CREATE OR REPLACE FUNCTION %1$I.tables() RETURNS TABLE (name text, id regclass, state text)
+  LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $body$
+    SELECT declared, c.oid, CASE
+      WHEN c.oid IS NULL THEN 'missing'
+      WHEN relkind NOT IN ('r', 'p') OR relpersistence <> 'p' THEN 'unlogged'
+      WHEN EXISTS (
+        SELECT FROM pg_class part LEFT JOIN pg_index ON indexrelid = pg_get_replica_identity_index(part.oid)
+        WHERE part.oid = ANY (c.oid || ARRAY(SELECT relid::oid FROM pg_partition_tree(c.oid))) AND part.relkind = 'r'
+          AND (part.relreplident <> 'f' AND indexrelid IS NULL OR EXISTS (
+            SELECT FROM pg_attribute WHERE attrelid = part.oid AND attgenerated <> '' AND (indkey IS NULL OR attnum = ANY (indkey))))
+      ) THEN 'anonymous'
+      WHEN c.oid IN (SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE pubname = %1$L) THEN 'published'
+      ELSE 'unpublished' END
+    FROM unnest(%2$L::text[]) declared
+      LEFT JOIN pg_namespace n ON nspname = split_part(declared, '.', 1)
+      LEFT JOIN pg_class c ON relnamespace = n.oid AND relname = split_part(declared, '.', 2)
+  $body$
+$$, :'name', :'tables'), format($$
+  CREATE OR REPLACE FUNCTION %1$I.publish() RETURNS void
+  LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '2s' AS $body$
+  DECLARE
+    added record;
+  BEGIN
+    DELETE FROM %1$I.published WHERE name NOT IN (SELECT name FROM %1$I.tables());
+    FOR added IN SELECT * FROM %1$I.tables() WHERE state = 'unpublished' LOOP
+      -- The rows of a transaction that is open now would be neither in the snapshot nor in the stream.
+      EXECUTE 'LOCK TABLE ' || added.id || ' IN SHARE MODE';
+      INSERT INTO %1$I.published VALUES (added.name) ON CONFLICT (name) DO UPDATE SET has_gap = true;
+      INSERT INTO %1$I.signals
+      SELECT gen_random_uuid(), 'execute-snapshot', json_build_object('data-collections', ARRAY[added.name], 'type',
+        CASE WHEN EXISTS (SELECT FROM pg_index WHERE indrelid = added.id AND indisprimary) THEN 'incremental' ELSE 'blocking' END)
+      FROM pg_replication_slots WHERE slot_name = %1$L;
+    END LOOP;
+    EXECUTE concat('ALTER PUBLICATION %1$I SET TABLE %1$I.heartbeat, %1$I.signals',
+      (SELECT string_agg(', ONLY ' || id, '') FROM %1$I.tables() WHERE state IN ('published', 'unpublished')));
+  END
+  $body$
+$$, :'name') \gexec
+REVOKE ALL ON FUNCTION :"name".publish FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION :"name".publish TO :"role";
+GRANT INSERT, UPDATE, DELETE ON :"name".heartbeat, :"name".signals TO :"role";
+COMMIT;

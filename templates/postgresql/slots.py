@@ -1,0 +1,156 @@
+"""Lets logical slots with the failover flag follow the primary. PostgreSQL copies them to the standbys, and this does the rest.
+
+member.py calls start(). The argument "check" prints what is wrong, and "hand-over" is the preStop hook.
+"""
+
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """@{no-timeouts}"""], text=True)
+VERIFICATION = "@{verification}"
+STATE = """SELECT json_build_object(
+  'isStandby', pg_is_in_recovery(),
+  'streams', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
+  'synchronous', current_setting('synchronous_standby_names'),
+  'awaited', current_setting('synchronized_standby_slots'),
+  'slots', ARRAY(SELECT s FROM pg_replication_slots s WHERE NOT temporary))"""
+# Only the title of a logical sender has a database between the user and the address.
+LOGICAL_SENDER = re.compile(rb"^postgres: .*walsender \S+ .+ (\S+\(\d+\)|\[local\])")
+# Half of the pod's grace period.
+HANDOVER_SECONDS = 60
+
+
+def psql(script: str, **variables: str) -> str:
+    options = NO_TIMEOUTS + " -c search_path=pg_catalog -c log_statement=none"
+    return subprocess.check_output(
+        ["psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", "dbname=postgres connect_timeout=3"],
+        input=script,
+        env={**os.environ, "PGOPTIONS": options, **variables},
+        stderr=subprocess.PIPE,
+        text=True,
+        timeout=10,
+    )
+
+
+def state(host: str = "") -> dict[str, Any]:
+    variables = {}
+    if host:
+        stack = json.loads(Path(__file__).with_name("stack.json").read_text())
+        variables = dict(each.split("=") for each in VERIFICATION.split())
+        variables.update(PGHOST=host, PGPASSWORD=Path(stack["passwords"]["postgres"]).read_text().rstrip("\r\n"))
+    found: dict[str, Any] = json.loads(psql(STATE, **variables))
+    return found
+
+
+def other_members() -> dict[str, str]:
+    hosts = {host.split(".")[0]: host for host in Path("@{members}").read_text().split()}
+    return {name: host for name, host in hosts.items() if name != os.environ["POD_NAME"]}
+
+
+def awaited_slots(own: dict[str, Any], others: list[str]) -> str:
+    """Returns the slots of the members that could be promoted. A consumer must get no change that one of them lacks."""
+    if not others:
+        return ""
+    # Patroni quotes each name, because it has a dash. A standby prepares for its own promotion.
+    synchronous = [] if own["isStandby"] else re.findall(r'"([^"]+)"', own["synchronous"])
+    names = {member.replace("-", "_") for member in synchronous or others} & {slot["slot_name"] for slot in own["slots"]}
+    return ",".join(sorted(names)) or str(own["awaited"])
+
+
+def maintain() -> None:
+    own = state()
+    awaited = awaited_slots(own, list(other_members()))
+    if awaited != own["awaited"]:
+        psql(f"ALTER SYSTEM SET synchronized_standby_slots = '{awaited}'; SELECT pg_reload_conf()")
+    # A former primary's own slot blocks the copy. Patroni also starts a crashed primary as a standby, which streams from nobody.
+    for slot in own["slots"] if own["streams"] else []:
+        if slot["failover"] and not slot["synced"]:
+            psql(f"SELECT pg_drop_replication_slot('{slot['slot_name']}') WHERE pg_is_in_recovery()")
+            print("slots.py: dropped the former primary's slot", slot["slot_name"], flush=True)
+
+
+def release_shutdown() -> None:
+    """A shutdown waits until each consumer confirms the end of the WAL, which it may never do. Its slot keeps the rest."""
+    if "stopping" in Path(os.environ["PGDATA"], "postmaster.pid").read_text().split():
+        for title in Path("/proc").glob("[0-9]*/cmdline"):
+            with suppress(OSError):
+                if LOGICAL_SENDER.match(title.read_bytes()):
+                    os.kill(int(title.parent.name), signal.SIGTERM)
+
+
+def repeat(step: Callable[[], None], seconds: float) -> None:
+    while True:
+        # The server is often down, and logs the statements that it rejects.
+        with suppress(OSError, ValueError, subprocess.SubprocessError):
+            step()
+        time.sleep(seconds)
+
+
+def start() -> None:
+    for task in (maintain, 2), (release_shutdown, 0.5):
+        threading.Thread(target=repeat, args=task, daemon=True).start()
+
+
+def usable(member: dict[str, Any]) -> set[str]:
+    return {
+        slot["slot_name"]
+        for slot in member["slots"]
+        if slot["failover"] and not slot["invalidation_reason"] and (slot["synced"] or not member["isStandby"])
+    }
+
+
+def missing_copies(own: dict[str, Any]) -> dict[str, set[str]]:
+    """Returns the slots that each standby is not known to have. Empty unless this is a primary with such slots."""
+    missing = {}
+    for name, host in other_members().items() if usable(own) and not own["isStandby"] else []:
+        missing[name] = usable(own)
+        with suppress(subprocess.SubprocessError):
+            missing[name] -= usable(state(host))
+    return missing
+
+
+def check() -> None:
+    own = state()
+    for member, slots in missing_copies(own).items():
+        for name in sorted(slots):
+            print("uncopied", name, member)
+    for slot in [] if own["isStandby"] else own["slots"]:
+        if slot["slot_type"] == "logical" and slot["invalidation_reason"]:
+            print("invalid", slot["slot_name"], slot["invalidation_reason"])
+    if own["awaited"] != awaited_slots(own, list(other_members())):
+        print("outdated")
+
+
+def hand_over() -> None:
+    """Patroni would choose the next primary without regard to the copies."""
+    deadline = time.monotonic() + HANDOVER_SECONDS
+    while time.monotonic() < deadline:
+        own = state()
+        missing = {name: slots for name, slots in missing_copies(own).items() if f'"{name}"' in own["synchronous"]}
+        if not any(missing.values()):
+            return
+        for name in [name for name, slots in missing.items() if not slots][:1]:
+            switchover = ["patronictl", "switchover", "--force", "--leader", os.environ["POD_NAME"], "--candidate", name]
+            subprocess.run(switchover, check=False, timeout=30)
+        time.sleep(1)
+
+
+if __name__ == "__main__":
+    if sys.argv[1] == "check":
+        # Patroni's health check reports a server that is down.
+        if subprocess.run(["pg_isready", "-q"], check=False).returncode not in (1, 2):
+            check()
+        print("slots checked")
+    else:
+        with suppress(subprocess.SubprocessError):
+            hand_over()
