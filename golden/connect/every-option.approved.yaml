@@ -626,8 +626,7 @@ data:
                     switch (connector.setting(KIND)) {
                         case "capture" -> Capture.run(connector);
                         case "mirror" -> Mirror.run(connector);
-                        // It has a task only if the source has consumer groups.
-                        case "offsets" -> connector.run();
+                        case "offsets" -> Mirror.start(connector);
                         default -> {
                             connector.run();
                             connector.requireTask();
@@ -748,7 +747,7 @@ data:
     record Mirror(Connector connector, Admin source, Admin target) {
         /** MirrorMaker counts as running even if it cannot reach the source. */
         static void run(Connector connector) throws Exception {
-            connector.run();
+            start(connector);
             try (Admin source = Admin.create(connector.resolved("source.cluster."));
                     Admin target = Admin.create(connector.resolved("target.cluster."))) {
                 Connectors.log(connector.name() + " is " + new Mirror(connector, source, target).state());
@@ -756,6 +755,23 @@ data:
                 throw Difference.error(
                         "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs", 120);
             }
+        }
+
+        /** MirrorMaker tries only once to create its topics, and stalls for good if the target's Job has not added its ACLs by then. */
+        static void start(Connector connector) throws Exception {
+            String alias = connector.setting("source.cluster.alias");
+            try (Admin target = Admin.create(connector.resolved("target.cluster."))) {
+                List<NewTopic> topics = new ArrayList<>();
+                for (String name : List.of("mm2-offset-syncs." + alias + ".internal", alias + ".checkpoints.internal")) {
+                    topics.add(new NewTopic(name, Optional.of(1), Optional.empty()).configs(Map.of("cleanup.policy", "compact")));
+                }
+                Set<String> existing = target.listTopics().names().get();
+                topics.removeIf(topic -> existing.contains(topic.name()));
+                target.createTopics(topics).all().get();
+            } catch (ExecutionException | KafkaException e) {
+                throw Difference.pending("the target does not create its internal topics: " + Clients.reason(e));
+            }
+            connector.run();
         }
 
         private String state() throws Exception {
@@ -1446,7 +1462,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-5c7a01ac
+  name: connect-reconcile-af64cd2d
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -1611,7 +1627,7 @@ spec:
               name: archive
               key: token
         - name: DESIRED_STATE_CHECKSUM
-          value: "6ff3597fe853be3a55df141483dfd5378359cba6217bc62d3451929c95b57813"
+          value: a57d29fdb8507cfdc03d97996fbadf2e8c62bdab8ad006f5700e0091edcf5659
         resources:
           limits:
             memory: 384Mi

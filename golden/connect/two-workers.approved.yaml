@@ -553,8 +553,7 @@ data:
                     switch (connector.setting(KIND)) {
                         case "capture" -> Capture.run(connector);
                         case "mirror" -> Mirror.run(connector);
-                        // It has a task only if the source has consumer groups.
-                        case "offsets" -> connector.run();
+                        case "offsets" -> Mirror.start(connector);
                         default -> {
                             connector.run();
                             connector.requireTask();
@@ -675,7 +674,7 @@ data:
     record Mirror(Connector connector, Admin source, Admin target) {
         /** MirrorMaker counts as running even if it cannot reach the source. */
         static void run(Connector connector) throws Exception {
-            connector.run();
+            start(connector);
             try (Admin source = Admin.create(connector.resolved("source.cluster."));
                     Admin target = Admin.create(connector.resolved("target.cluster."))) {
                 Connectors.log(connector.name() + " is " + new Mirror(connector, source, target).state());
@@ -683,6 +682,23 @@ data:
                 throw Difference.error(
                         "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs", 120);
             }
+        }
+
+        /** MirrorMaker tries only once to create its topics, and stalls for good if the target's Job has not added its ACLs by then. */
+        static void start(Connector connector) throws Exception {
+            String alias = connector.setting("source.cluster.alias");
+            try (Admin target = Admin.create(connector.resolved("target.cluster."))) {
+                List<NewTopic> topics = new ArrayList<>();
+                for (String name : List.of("mm2-offset-syncs." + alias + ".internal", alias + ".checkpoints.internal")) {
+                    topics.add(new NewTopic(name, Optional.of(1), Optional.empty()).configs(Map.of("cleanup.policy", "compact")));
+                }
+                Set<String> existing = target.listTopics().names().get();
+                topics.removeIf(topic -> existing.contains(topic.name()));
+                target.createTopics(topics).all().get();
+            } catch (ExecutionException | KafkaException e) {
+                throw Difference.pending("the target does not create its internal topics: " + Clients.reason(e));
+            }
+            connector.run();
         }
 
         private String state() throws Exception {
@@ -990,7 +1006,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-705ea7d1
+  name: connect-reconcile-fb917f96
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -1057,7 +1073,7 @@ spec:
         - name: KAFKA_GROUP_ID
           value: connect
         - name: DESIRED_STATE_CHECKSUM
-          value: "68d0238be69e43f18b9183707611dd99b9519b2d0c669347301ba8a3a23acd71"
+          value: "0dcaf0874f97533a40f6486d3f74317346e9466ef6ca11ac6c08c8be69963c53"
         resources:
           limits:
             memory: 384Mi

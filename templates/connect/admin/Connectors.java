@@ -64,8 +64,7 @@ final class Connectors {
                 switch (connector.setting(KIND)) {
                     case "capture" -> Capture.run(connector);
                     case "mirror" -> Mirror.run(connector);
-                    // It has a task only if the source has consumer groups.
-                    case "offsets" -> connector.run();
+                    case "offsets" -> Mirror.start(connector);
                     default -> {
                         connector.run();
                         connector.requireTask();

@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 record Mirror(Connector connector, Admin source, Admin target) {
     /** MirrorMaker counts as running even if it cannot reach the source. */
     static void run(Connector connector) throws Exception {
-        connector.run();
+        start(connector);
         try (Admin source = Admin.create(connector.resolved("source.cluster."));
                 Admin target = Admin.create(connector.resolved("target.cluster."))) {
             Connectors.log(connector.name() + " is " + new Mirror(connector, source, target).state());
@@ -19,6 +19,23 @@ record Mirror(Connector connector, Admin source, Admin target) {
             throw Difference.error(
                     "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs", 120);
         }
+    }
+
+    /** MirrorMaker tries only once to create its topics, and stalls for good if the target's Job has not added its ACLs by then. */
+    static void start(Connector connector) throws Exception {
+        String alias = connector.setting("source.cluster.alias");
+        try (Admin target = Admin.create(connector.resolved("target.cluster."))) {
+            List<NewTopic> topics = new ArrayList<>();
+            for (String name : List.of("mm2-offset-syncs." + alias + ".internal", alias + ".checkpoints.internal")) {
+                topics.add(new NewTopic(name, Optional.of(1), Optional.empty()).configs(Map.of("cleanup.policy", "compact")));
+            }
+            Set<String> existing = target.listTopics().names().get();
+            topics.removeIf(topic -> existing.contains(topic.name()));
+            target.createTopics(topics).all().get();
+        } catch (ExecutionException | KafkaException e) {
+            throw Difference.pending("the target does not create its internal topics: " + Clients.reason(e));
+        }
+        connector.run();
     }
 
     private String state() throws Exception {
