@@ -15,6 +15,7 @@ import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Task;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -58,7 +59,7 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
             verdicts.add(
                     Effect.IN_PLACE,
                     DROPPED,
-                    spot,
+                    declaration().orElse(spot),
                     "the Job drops the slot " + slots,
                     Remedy.steps()
                             .deletingData()
@@ -106,6 +107,16 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
                                                     "SELECT pg_reload_conf()"))
                                             .toList()));
         }
+    }
+
+    /** Applying this ConfigMap is what drops a slot. */
+    private Optional<Spot> declaration() {
+        return versions.pairs().stream()
+                .filter(pair -> pair.kind().equals("ConfigMap")
+                        && pair.document().namespace().equals(set.after().namespace())
+                        && pair.name().equals(Task.name(set.after().name(), DesiredState.JOB)))
+                .findFirst()
+                .map(pair -> pair.spot("data", Publication.FILE));
     }
 
     private boolean movesPrimary() {

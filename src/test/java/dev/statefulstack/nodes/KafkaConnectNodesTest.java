@@ -57,10 +57,12 @@ class KafkaConnectNodesTest {
     }
 
     /** A run takes long, so later stages continue after a failure, which is printed at once. */
-    private static Executable reporting(Scenario scenario, Executable stage) {
+    private static Executable stage(Scenario scenario, String name, Executable stage) {
         return () -> {
             try {
-                stage.execute();
+                if (name.matches(System.getProperty("connect.only", ".*"))) {
+                    stage.execute();
+                }
             } catch (AssertionError e) {
                 scenario.say("failed: " + e.getMessage());
                 throw e;
@@ -72,14 +74,14 @@ class KafkaConnectNodesTest {
     void everyCommittedRowReachesItsTopic() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "postgresql", "kcat", "monitoring")) {
             CaptureRun run = new CaptureRun(scenario);
+            run.startBeforeTheMigration();
             assertAll(
-                    reporting(scenario, run::startBeforeTheMigration),
-                    reporting(scenario, run::switchOverWithAControl),
-                    reporting(scenario, run::loseMembersAndAWorker),
-                    reporting(scenario, run::addTables),
-                    reporting(scenario, run::rotate),
-                    reporting(scenario, run::recoverFromAGap),
-                    reporting(scenario, run::remove));
+                    stage(scenario, "switchover", run::switchOverWithAControl),
+                    stage(scenario, "failures", run::loseMembersAndAWorker),
+                    stage(scenario, "tables", run::addTables),
+                    stage(scenario, "rotation", run::rotate),
+                    stage(scenario, "gap", run::recoverFromAGap),
+                    stage(scenario, "removal", run::remove));
         }
     }
 
@@ -87,11 +89,11 @@ class KafkaConnectNodesTest {
     void aConsumerSkipsNoRecordAfterTheCutover() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "monitoring")) {
             MirrorRun run = new MirrorRun(scenario);
+            run.start();
             assertAll(
-                    reporting(scenario, run::start),
-                    reporting(scenario, run::cutOver),
-                    reporting(scenario, run::loseAnOutsideSource),
-                    reporting(scenario, run::runAnotherConnector));
+                    stage(scenario, "cutover", run::cutOver),
+                    stage(scenario, "outside", run::loseAnOutsideSource),
+                    stage(scenario, "connector", run::runAnotherConnector));
         }
     }
 }

@@ -52,8 +52,11 @@ class AdministrationTest {
     }
 
     @Test
-    void everySystemHasARow() {
-        assertThat(TABLE.keySet()).isEqualTo(Systems.administrations().keySet());
+    void everySystemWithDataHasARow() {
+        assertThat(Systems.administrations().entrySet())
+                .filteredOn(system -> system.getValue().storesData())
+                .extracting(Map.Entry::getKey)
+                .hasSameElementsAs(TABLE.keySet());
     }
 
     @Test

@@ -31,11 +31,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,8 +105,8 @@ class LoginTest implements Foreground {
                 .shellAs(server(stack).set(), server(stack).name(), ORDERS);
     }
 
-    static Set<String> systems() {
-        return Systems.administrations().keySet();
+    static Stream<String> systems() {
+        return Systems.WITH_STACKS.stream().map(Systems.Known::name);
     }
 
     @ParameterizedTest

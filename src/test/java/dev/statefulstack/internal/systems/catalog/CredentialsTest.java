@@ -129,6 +129,14 @@ class CredentialsTest {
                         .namespace(NAMESPACE)
                         .envFromSecret("KEYSTORE_PASSWORD", n.apply("keystore"), n.apply("password"))
                         .yaml();
+            case "connect" ->
+                Environment.only(
+                                kafka,
+                                StatefulStack.kafkaConnect("connect")
+                                        .namespace(NAMESPACE)
+                                        .uses(kafka)
+                                        .secretFiles(n.apply("tls")))
+                        .yaml();
             case "custom" ->
                 application("app")
                         .pullSecret(n.apply("registry"))

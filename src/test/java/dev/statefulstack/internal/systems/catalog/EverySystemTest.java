@@ -107,7 +107,7 @@ class EverySystemTest {
     @Test
     void noOtherPackageKnowsASystemByItsName() throws IOException {
         // redact knows the URL schemes, client programs and user names in which any software writes passwords.
-        List<String> packages = new ArrayList<>(List.of("catalog", "redact"));
+        List<String> packages = new ArrayList<>(List.of("catalog", "redact", "connect"));
         List<String> names = new ArrayList<>();
         for (Known system : Systems.WITH_STACKS) {
             String type = system.stack().apply("x").getClass().getPackageName();
