@@ -76,6 +76,7 @@ class PublicApiTest {
             "check.Report",
             "check.Rule",
             "custom.SystemStackBase",
+            "stack.WorkerBase",
             "internal.analysis.kustomize.Kustomize",
             "internal.model.manifest.ManifestCheck",
             "internal.model.manifest.Document",

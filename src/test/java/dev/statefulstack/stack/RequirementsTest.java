@@ -235,7 +235,10 @@ class RequirementsTest {
         for (Map.Entry<String, StackBase<?>> golden : Golden.all().entrySet()) {
             for (Requirement secret : all(golden.getValue(), Kind.SECRET).toList()) {
                 secrets++;
-                if (secret.keys().isEmpty() && !golden.getKey().startsWith("custom/")) {
+                // Only the user knows the keys of a Secret that a custom stack or a connector mounts whole.
+                if (secret.keys().isEmpty()
+                        && !golden.getKey().startsWith("custom/")
+                        && !secret.name().equals("archive-ca")) {
                     without.add(golden.getKey() + " " + secret.name());
                 }
             }

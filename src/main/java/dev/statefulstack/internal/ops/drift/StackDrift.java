@@ -128,7 +128,7 @@ public record StackDrift(
         all().forEach(each ->
                 text.append(each.severity() + ": " + stack + ": " + each.what() + "\n  fix: " + each.fix() + "\n"));
         if (resync != null && !ofServers.isEmpty()) {
-            text.append("note: " + stack + " is compared every hour"
+            text.append("note: " + stack + " is compared at least every hour"
                     + (time.isEmpty() ? "" : ", last at " + time)
                     + ". To compare it now, run apply, or:\n  "
                     + KubectlText.call(resync, "create", "job", "--from=cronjob/" + resync.name(), resync.name())
