@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** The system description of Kafka Connect. Its workers have Kafka's image, so only their labels identify them. */
 @Internal
 public final class KafkaConnect {
-    public static final SystemSpec SPEC = SystemSpec.of(Kafka.CONNECT)
+    /** No image has this name, so third-party workers keep the general rules. */
+    private static final String NO_IMAGE = "no image of its own";
+
+    public static final SystemSpec SPEC = SystemSpec.of(Kafka.CONNECT, NO_IMAGE)
             .administration(new ConnectAdministration())
             .healthChecks(
                     (set, pod) -> isWorker(set) ? List.of(ConnectHealth.WORKER, ConnectHealth.CONNECTORS) : List.of())

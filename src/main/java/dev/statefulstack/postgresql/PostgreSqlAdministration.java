@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
+import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Env;
@@ -63,6 +64,11 @@ final class PostgreSqlAdministration implements Administration {
     @Override
     public HealthCheck lostWithPrimary(Workload set) {
         return SlotHealth.lostWithPrimary(set);
+    }
+
+    @Override
+    public boolean mayLoseWithPrimary(Workload set, Documents manifests) {
+        return SlotChange.isLogical(Patroni.file(set, manifests));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** How a change affects logical replication slots. */
 record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
@@ -123,7 +124,7 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
         return set.before().replicas() > 1 && (verdicts.restarts(set.pair()) || versions.movesVolumes(set.after()));
     }
 
-    private static boolean isLogical(MapNode file) {
+    static boolean isLogical(@Nullable MapNode file) {
         return Nodes.text(file, "shared", "postgresql", "parameters", "wal_level")
                 .equals("logical");
     }

@@ -10,10 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Verdict;
+import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.Rotate;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Phase;
@@ -93,6 +96,26 @@ class ConnectChangeTest {
                 .isEqualTo(rule);
         assertThat(change.text().contains("Deletes data"))
                 .isEqualTo(change.text().contains("drops the slot"));
+    }
+
+    @Test
+    void planAsksForSlotsOnlyWhereTheyCanExist() {
+        assertThat(Stream.of(DB, LOGICAL, DB.failoverSlots())
+                        .map(db -> Snapshot.ofText("db.yaml", db.yaml()).documents()))
+                .extracting(all -> Systems.administrations()
+                        .get("postgresql")
+                        .mayLoseWithPrimary(Workload.statefulSetsIn(all).get(0), new Documents(all)))
+                .containsExactly(false, true, true);
+    }
+
+    @Test
+    void stoppingThirdPartyWorkersDeletesNoData() {
+        var workers =
+                StatefulStack.of("workers").image("example.com/kafka-connect:1").port("http", 8083);
+        assertThat(between(Environment.only(workers), Environment.only(workers.stopped()))
+                        .text())
+                .contains("sts-stopped")
+                .doesNotContain("Deletes data");
     }
 
     @Test

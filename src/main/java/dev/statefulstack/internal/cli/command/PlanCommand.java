@@ -6,6 +6,7 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
 import dev.statefulstack.internal.ops.daily.Operations;
 import dev.statefulstack.internal.ops.drift.PlanDrift;
@@ -162,7 +163,11 @@ final class PlanCommand implements Callable<Integer> {
                             .forEach(record -> Objects.requireNonNull(main)
                                     .err
                                     .print("note: apply may have other steps, because " + record.report()));
-                    err.print(PrimaryLosses.warnings(comparison.cluster().kube(), change, Systems.administrations()));
+                    err.print(PrimaryLosses.warnings(
+                            comparison.cluster().kube(),
+                            change,
+                            new Documents(comparison.now().documents()),
+                            Systems.administrations()));
                 }
                 String differences = comparison.cluster() == null
                         ? ""

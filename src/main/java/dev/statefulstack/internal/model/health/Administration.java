@@ -3,6 +3,7 @@ package dev.statefulstack.internal.model.health;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,11 @@ public interface Administration {
     /** Returns how to ask the primary what would not follow it to another member; null if everything does. */
     default @Nullable HealthCheck lostWithPrimary(Workload set) {
         return null;
+    }
+
+    /** Whether the configuration in these manifests allows anything that {@link #lostWithPrimary} could find. */
+    default boolean mayLoseWithPrimary(Workload set, Documents manifests) {
+        return false;
     }
 
     /** Returns how a member is rebuilt from the others. */

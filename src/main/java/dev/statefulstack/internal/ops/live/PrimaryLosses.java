@@ -9,6 +9,7 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +25,18 @@ public final class PrimaryLosses {
     private PrimaryLosses() {}
 
     /** Returns the warnings about the stacks whose members a change restarts. */
-    public static String warnings(Kube kube, Change change, Map<String, Administration> systems) {
+    public static String warnings(Kube kube, Change change, Documents manifests, Map<String, Administration> systems) {
         List<Document> rolling = change.verdicts().stream()
                 .filter(verdict -> verdict.effect() == Effect.ROLLS
                         || verdict.procedure().equals(Optional.of(ProcedureKind.VOLUME_MOVE)))
-                .map(verdict -> verdict.spot().object().before())
+                .map(verdict -> verdict.spot().object().after())
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
         List<LiveStack> stacks = LiveStacks.in(rolling, systems).stream()
-                .filter(stack -> question(stack) != null)
+                .filter(stack -> stack.administration() != null
+                        && stack.administration()
+                                .mayLoseWithPrimary(stack.sets().get(0), manifests))
                 .toList();
         try {
             return LiveStacks.withPods(kube, stacks).stream()
