@@ -12,7 +12,6 @@ import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the extensions and the preloaded libraries. Only the contents of the default image are known. */
@@ -127,9 +126,8 @@ final class ExtensionValidator extends ChecksBase {
     }
 
     private void database(Setting<Extension> call) {
-        Set<String> databases = new TreeSet<>(List.of("postgres", "template1"));
-        settings.security().logins().forEach(login -> databases.add(PostgreSqlLogins.database(login.name())));
-        settings.options().values(PostgreSqlStack.DATABASE).forEach(database -> databases.add(database.name()));
+        Set<String> databases = PostgreSqlLogins.declaredDatabases(settings);
+        databases.addAll(List.of("postgres", "template1"));
         String wanted = call.get().database();
         if (!databases.contains(wanted)) {
             String meant = Nearest.to(wanted, databases);

@@ -74,6 +74,14 @@ final class PostgreSqlLogins {
         return login;
     }
 
+    /** Returns the databases of the logins and of {@code database}, in a new sorted set. */
+    static Set<String> declaredDatabases(Settings settings) {
+        Set<String> names = new TreeSet<>();
+        settings.security().logins().forEach(login -> names.add(database(login.name())));
+        settings.options().values(PostgreSqlStack.DATABASE).forEach(database -> names.add(database.name()));
+        return names;
+    }
+
     /** Returns the {@link #STATE} in a stack's manifests; null if it has no Job. */
     static @Nullable MapNode stateIn(Workload set, Documents manifests) {
         return manifests.named(set.namespace(), Task.name(set.name(), DesiredState.JOB)).stream()

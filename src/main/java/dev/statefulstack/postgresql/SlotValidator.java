@@ -13,7 +13,6 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Validates {@code failoverSlots}, and the captures that enable it. */
 final class SlotValidator extends ChecksBase {
@@ -95,9 +94,7 @@ final class SlotValidator extends ChecksBase {
                     "Debezium needs the primary's Service, and with etcd there is none",
                     "remove .leaderIn(...) from " + settings.name());
         }
-        Set<String> known = new TreeSet<>();
-        settings.security().logins().forEach(login -> known.add(PostgreSqlLogins.database(login.name())));
-        settings.options().values(PostgreSqlStack.DATABASE).forEach(database -> known.add(database.name()));
+        Set<String> known = PostgreSqlLogins.declaredDatabases(settings);
         String database = call.get().database();
         if (!known.contains(database)) {
             String meant = Nearest.to(database, known);
