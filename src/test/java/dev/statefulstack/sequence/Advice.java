@@ -48,7 +48,7 @@ record Advice(Script.Version version, Command command) {
         return Command.parse((command.group(1) + command.group(2))
                 .replaceAll(" (-n|--context)[ =]\\S+", "")
                 .replaceAll("(--[a-z-]+)=", "$1 ")
-                .replace("shop/", ""));
+                .replaceFirst("(?<=--rotate )[\\w-]+/", ""));
     }
 
     private static Optional<Advice> of(Script.Version version, Command command) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** A command line without the script, the namespace and {@code --yes}. {@code apply db} applies a script with only that stack. */
 public record Command(List<String> words) {
-    static Command parse(String line) {
+    public static Command parse(String line) {
         return new Command(List.of(line.strip().split(" +")));
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public record Declaration(String name, Map<String, String> values) {
     private static final Map<Declaration, String> MANIFESTS = new ConcurrentHashMap<>();
 
-    static Declaration parse(String text) {
+    public static Declaration parse(String text) {
         List<String> words = List.of(text.strip().split(" +"));
         Declaration declared = new Declaration(words.get(0), Map.of());
         for (String word : words.subList(1, words.size())) {
@@ -35,11 +35,11 @@ public record Declaration(String name, Map<String, String> values) {
         return new Declaration(name, changed);
     }
 
-    String standard(String setting) {
+    public String standard(String setting) {
         return subject().setting(setting).values().get(0);
     }
 
-    String get(String setting) {
+    public String get(String setting) {
         return values.getOrDefault(setting, standard(setting));
     }
 

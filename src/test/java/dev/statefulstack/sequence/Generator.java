@@ -27,14 +27,14 @@ public final class Generator {
             "zk replicas=",
             "sts-even-voters"));
 
-    private final SplittableRandom random;
-    private final List<Declaration> script = new ArrayList<>();
-    private final List<Event> events = new ArrayList<>();
+    final SplittableRandom random;
+    final List<Declaration> script = new ArrayList<>();
+    final List<Event> events = new ArrayList<>();
 
     /** Roughly how many writes the edits so far take. */
     private int writes = 1;
 
-    private Generator(long seed) {
+    Generator(long seed) {
         random = new SplittableRandom(seed);
     }
 
@@ -93,7 +93,11 @@ public final class Generator {
         Setting setting = stack.isStopped() && chance(70)
                 ? stack.subject().setting("stopped")
                 : pick(chance(40) ? settings.subList(0, 2) : settings);
-        String value = otherValue(stack, setting);
+        edit(index, setting, otherValue(stack, setting));
+    }
+
+    void edit(int index, Setting setting, String value) {
+        Declaration stack = script.get(index);
         script.set(index, stack.with(setting.name(), value));
         events.add(new Event.Edit(stack.name(), setting.name(), value));
         writes = Math.max(writes, setting.writes()) + Math.min(writes, setting.writes()) / 2;
@@ -105,13 +109,19 @@ public final class Generator {
                 .toList());
     }
 
-    private void apply(String only, int percentInterrupted) {
+    /** Returns the command that accepts the risks of the edits so far. */
+    Command applyCommand(String only) {
         Command command = Command.parse("apply " + only);
         for (String edit : RISKS.keySet()) {
             if (events.stream().anyMatch(event -> event.toString().contains(edit))) {
                 command = command.with("--accept-risk " + RISKS.get(edit));
             }
         }
+        return command;
+    }
+
+    private void apply(String only, int percentInterrupted) {
+        Command command = applyCommand(only);
         if (chance(10)) {
             // Without the flags, a procedure pauses by itself.
             run(command, 0, writes);
@@ -120,15 +130,20 @@ public final class Generator {
         }
     }
 
-    private void command(int index, int percentInterrupted) {
+    void command(int index, int percentInterrupted) {
         Declaration stack = script.get(index);
         List<String> lines = new ArrayList<>(stack.subject().commands());
         lines.addAll(List.of("restart " + stack.name(), "replace " + pod(stack), "replace " + pod(stack)));
         Command command = Command.parse(pick(lines));
-        run(command.approved(), percentInterrupted, command.verb().equals("switchover") ? 1 : 8);
+        run(command.approved(), percentInterrupted, writes(command));
     }
 
-    private void run(Command command, int percentInterrupted, int length) {
+    /** Returns roughly how many writes a command other than {@code apply} takes. */
+    static int writes(Command command) {
+        return command.verb().equals("switchover") ? 1 : 8;
+    }
+
+    void run(Command command, int percentInterrupted, int length) {
         events.add(
                 new Event.Run(command, chance(percentInterrupted) ? interruption(command, length) : Interruption.NONE));
     }
@@ -165,11 +180,11 @@ public final class Generator {
         return chance(75) ? 0 : 1;
     }
 
-    private boolean chance(int percent) {
+    boolean chance(int percent) {
         return random.nextInt(100) < percent;
     }
 
-    private <T> T pick(List<T> choices) {
+    <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -18,13 +18,16 @@ public interface Installation {
         public static final int PAUSED = 3;
         public static final int KILLED = 137;
 
-        boolean isSuccess() {
+        public boolean isSuccess() {
             return exitCode == 0;
         }
     }
 
     /** Runs the CLI, and answers yes. */
     Result run(Command command, List<Declaration> script, Interruption interruption);
+
+    /** Returns the manifests that a declaration stands for here. */
+    String manifests(Declaration declared);
 
     void suffer(Event.Incident incident);
 

@@ -34,7 +34,7 @@ public record Interruption(Kind kind, int number, String text) {
     }
 
     /** Names the write that it has struck, so that it stays there when the writes before it change. */
-    Interruption anchored(List<String> writes) {
+    public Interruption anchored(List<String> writes) {
         if (!strikes(writes)) {
             return NONE;
         } else if (!text.isEmpty()) {

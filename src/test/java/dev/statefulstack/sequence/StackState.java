@@ -14,7 +14,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** Judges one stack by its Kubernetes objects and its servers, without the product's code. */
 record StackState(Installation installation, String name) {
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final Map<Declaration, List<JsonNode>> WORKLOADS = new ConcurrentHashMap<>();
+    private static final String STOPPED_REPLICAS = "/metadata/annotations/statefulstack.dev~1stopped-replicas";
+    private static final Map<String, List<JsonNode>> WORKLOADS = new ConcurrentHashMap<>();
 
     /** Returns why the stack is neither healthy nor stopped on purpose; empty if it is. */
     List<String> problems() {
@@ -39,9 +40,14 @@ record StackState(Installation installation, String name) {
         Stream.of("statefulset", "deployment", "cronjob")
                 .flatMap(kind -> objects(kind).stream())
                 .forEach(object -> live.put(id(object), object));
-        for (JsonNode wanted : WORKLOADS.computeIfAbsent(declared, StackState::workloads)) {
+        for (JsonNode wanted : WORKLOADS.computeIfAbsent(installation.manifests(declared), StackState::workloads)) {
+            if (!isOurs(name(wanted))) {
+                continue;
+            }
             JsonNode found = live.remove(id(wanted));
-            if (found == null || !contains(found.path("spec"), wanted.path("spec"))) {
+            if (found == null
+                    || !contains(found.path("spec"), wanted.path("spec"))
+                    || !found.at(STOPPED_REPLICAS).equals(wanted.at(STOPPED_REPLICAS))) {
                 differences.add(id(wanted) + " is not as declared");
             }
             for (JsonNode template : wanted.at("/spec/volumeClaimTemplates")) {
@@ -107,8 +113,8 @@ record StackState(Installation installation, String name) {
         return ("-" + object + "-").contains("-" + name + "-");
     }
 
-    private static List<JsonNode> workloads(Declaration declared) {
-        return YAML.readerFor(JsonNode.class).<JsonNode>readValues(declared.yaml()).readAll().stream()
+    private static List<JsonNode> workloads(String manifests) {
+        return YAML.readerFor(JsonNode.class).<JsonNode>readValues(manifests).readAll().stream()
                 .filter(object -> text(object, "/kind").matches("StatefulSet|Deployment|CronJob"))
                 .toList();
     }
@@ -124,9 +130,11 @@ record StackState(Installation installation, String name) {
         return Integer.parseInt(text(claim, "/spec/resources/requests/storage").replace("Gi", ""));
     }
 
-    /** The API server and kubectl add fields. */
+    /** The API server and kubectl add fields, and the API server omits empty values. */
     private static boolean contains(JsonNode live, JsonNode wanted) {
-        if (wanted.isArray()) {
+        if (live.isMissingNode() && wanted.toString().matches("\"\"|0|false")) {
+            return true;
+        } else if (wanted.isArray()) {
             return live.size() == wanted.size()
                     && IntStream.range(0, wanted.size()).allMatch(i -> contains(live.path(i), wanted.get(i)));
         }

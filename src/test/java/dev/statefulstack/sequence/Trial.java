@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -30,6 +32,9 @@ public final class Trial {
     /** What the latest command has advised. */
     private Optional<Advice> advice = Optional.empty();
 
+    /** The risks that the user has accepted once, and accepts again when advice names only the command. */
+    private final Set<String> acceptedRisks = new TreeSet<>();
+
     private String lastMessage = "";
 
     /** The latest {@code apply} of the whole script if it was interrupted, or null. The user repeats it even if nothing says so. */
@@ -45,13 +50,18 @@ public final class Trial {
     /** Plays a sequence on a new installation. */
     public static Trial of(Sequence sequence, Function<List<Declaration>, Installation> installer) {
         Trial trial = new Trial(sequence, installer);
-        sequence.events().forEach(event -> trial.played.add(trial.play(event)));
-        trial.recover();
-        if (trial.interruptedApply != null) {
-            trial.run(trial.interruptedApply, Interruption.NONE);
-            trial.recover();
-        }
+        trial.playAndRecover(sequence.events());
         return trial;
+    }
+
+    /** Continues with more events on the same installation. */
+    public void playAndRecover(List<Event> events) {
+        events.forEach(event -> played.add(play(event)));
+        recover();
+        if (interruptedApply != null) {
+            run(interruptedApply, Interruption.NONE);
+            recover();
+        }
     }
 
     public Map<Invariant, String> violations() {
@@ -104,6 +114,9 @@ public final class Trial {
                 return TIME_PASSES;
             }
             damaged.put(incident.target(), stack.volume(incident.target()));
+        } else if (incident.kind() == Incident.Kind.MEMBER_GOES_DOWN
+                && !referee.state(incident.stack()).members().contains(incident.target())) {
+            return suffer(TIME_PASSES);
         }
         referee.suffer(incident);
         return incident;
@@ -111,6 +124,7 @@ public final class Trial {
 
     private Result run(Command command, Interruption interruption) {
         script.commit();
+        acceptedRisks.addAll(command.verb().equals("apply") ? command.values("--accept-risk") : List.of());
         List<Declaration> stacks = script.stacks(command.stack());
         Map<Declaration, List<String>> before = stacks.stream()
                 .collect(Collectors.toMap(stack -> stack, stack -> state(stack).fingerprint()));
@@ -134,18 +148,27 @@ public final class Trial {
                 replacement()
                         .filter(needed -> needed.command().target().equals(command.target()))
                         .isPresent());
+        if (lastMessage.contains("must not be applied")) {
+            // The reason may mention apply, but no user repeats what was just refused.
+            advice = advice.filter(next -> !next.equals(new Advice(Script.Version.CURRENT, command.approved())));
+        }
         return result;
     }
 
     private void follow(Advice next) {
         script.restore(next.version());
-        run(next.command(), Interruption.NONE);
+        Command command = next.command();
+        for (String risk : command.verb().equals("apply") ? acceptedRisks : Set.<String>of()) {
+            command = command.values("--accept-risk").contains(risk) ? command : command.with("--accept-risk " + risk);
+        }
+        run(command, Interruption.NONE);
     }
 
     private void recover() {
         referee.suffer(TIME_PASSES);
         replacement().ifPresent(this::follow);
         Map<String, Integer> commands = new HashMap<>();
+        Set<String> paused = new TreeSet<>();
         while (true) {
             Result status = referee.status(script.stacks(""));
             if (status.isSuccess()
@@ -164,6 +187,10 @@ public final class Trial {
                 }
             }
             follow(next);
+            if (lastMessage.contains("it needs a person") && paused.add(lastMessage)) {
+                // No advice can skip a step by hand, so the first pause before it does not count.
+                script.stacks(next.command().stack()).forEach(stack -> commands.merge(stack.name(), -1, Integer::sum));
+            }
             referee.suffer(TIME_PASSES);
         }
     }

@@ -31,6 +31,8 @@ final class Leaders {
     static final String QUESTION = "role";
     private static final Pattern HANDOVER = Pattern.compile("(?:switchover .*--leader .*-|move-leader id)([0-9])$");
 
+    private static final Pattern STAYING = Pattern.compile(" -e (\\w+-[0-9]+)");
+
     static {
         Systems.administrations().forEach((name, real) -> SYSTEMS.put(name, new Simulated(real)));
     }
@@ -55,6 +57,12 @@ final class Leaders {
 
     boolean leads(String pod) {
         return !pod.contains("sentinel") && pod.endsWith("-" + ordinals.getOrDefault(stack(pod), "1"));
+    }
+
+    /** Whether the command is the switchover before a scale-down, and does nothing because a remaining member leads. */
+    boolean staysIn(String command) {
+        return command.contains("stays ||")
+                && STAYING.matcher(command).results().anyMatch(pod -> leads(pod.group(1)));
     }
 
     /** Returns null unless the command is about the leader. */

@@ -42,7 +42,7 @@ final class Servers {
     private static final String END_OF_PROGRAM = "statefulstack-exit-code";
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");
     private static final Pattern DISRUPTS =
-            Pattern.compile("member (add|remove)|switchover|move-leader|voting_config_exclusions\\?");
+            Pattern.compile("member (add|remove)|switchover|move-leader|voting_config_exclusions\\?node_names");
 
     /** Pods that are not ready. */
     final Set<String> down = new TreeSet<>();

@@ -237,8 +237,9 @@ final class SimulatedCluster implements Kube, Timer {
     private Result delete(Arguments call) {
         for (String key : call.keys(store)) {
             if (store.objects.containsKey(key)) {
-                witness.deletes(store.objects.get(key));
-                if (key.startsWith("statefulset/") && !call.option("--cascade").equals("orphan")) {
+                boolean keepsPods = call.option("--cascade").equals("orphan");
+                witness.deletes(store.objects.get(key), keepsPods);
+                if (key.startsWith("statefulset/") && !keepsPods) {
                     Controllers.pods(store.objects.get(key)).forEach(pod -> store.objects.remove("pod/" + pod));
                 }
                 if (key.startsWith("persistentvolumeclaim/")) {

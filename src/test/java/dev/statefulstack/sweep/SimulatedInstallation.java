@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,6 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class SimulatedInstallation implements Installation {
     /** Enough for a rollout of the largest stack. */
     private static final int SETTLING_TICKS = 8;
+
+    private static final Pattern KEPT = Pattern.compile("the old PV (\\S+) stays until you remove it");
 
     /** The objects of each stack after its first {@code apply}. */
     private static final Map<Declaration, Store> INSTALLED = new ConcurrentHashMap<>();
@@ -74,7 +77,8 @@ final class SimulatedInstallation implements Installation {
     public Result run(Command command, List<Declaration> script, Interruption interruption) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        InterruptedKubectl kubectl = new InterruptedKubectl(cluster, interruption);
+        Interrupter interrupter = new Interrupter(interruption);
+        InterruptedKubectl kubectl = new InterruptedKubectl(cluster, interrupter);
         cluster.witness.deleted.clear();
         String message = "";
         int exitCode;
@@ -92,15 +96,26 @@ final class SimulatedInstallation implements Installation {
             exitCode = Result.KILLED;
         }
         servers.startsSlowly = false;
+        if (command.values("--accept-risk").contains("data-lost")) {
+            // The user has given up that data, and removes what was kept of it.
+            KEPT.matcher(printed.toString(StandardCharsets.UTF_8))
+                    .results()
+                    .forEach(volume -> cluster.store.objects.remove("persistentvolume/" + volume.group(1)));
+        }
         cluster.controllers.tick();
         return new Result(
                 exitCode,
                 printed.toString(StandardCharsets.UTF_8),
                 message,
-                kubectl.writes,
+                interrupter.writes(),
                 cluster.witness.deleted.stream()
                         .map(key -> key.substring(key.indexOf('/') + 1))
                         .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public String manifests(Declaration declared) {
+        return declared.yaml();
     }
 
     @Override

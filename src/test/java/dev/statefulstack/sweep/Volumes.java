@@ -45,6 +45,14 @@ record Volumes(Store store) {
                 .equals("Retain");
     }
 
+    /** Whether a PVC that is not terminating has the volume, so that no reclaim policy deletes it. */
+    boolean isInUse(JsonNode volume) {
+        JsonNode claim = store.objects.get("persistentvolumeclaim/" + Store.text(volume, "/spec/claimRef/name"));
+        return claim != null
+                && !claim.path("metadata").has("deletionTimestamp")
+                && Store.text(claim, "/spec/volumeName").equals(Store.name(volume));
+    }
+
     static String policy(JsonNode volume) {
         return Store.text(volume, "/spec/persistentVolumeReclaimPolicy");
     }

@@ -39,6 +39,9 @@ final class Witness {
     /** StatefulSets that are deleted while their pods run. */
     private final Map<String, ObjectNode> orphaned = new TreeMap<>();
 
+    /** New members whose pods do not exist yet. One {@code kubectl apply} may add them, and restart another StatefulSet. */
+    private final Set<String> joining = new TreeSet<>();
+
     Witness(Store store, Servers servers) {
         this.store = store;
         this.servers = servers;
@@ -53,7 +56,9 @@ final class Witness {
             unsafe.add("a GitOps tool would revert " + Store.key(now));
         }
         ObjectNode old = stored == null ? orphaned.remove(Store.key(now)) : stored;
-        if (Volumes.policy(now).equals("Delete") && !isAvailable(Volumes.pod(text(now, "/spec/claimRef/name")))) {
+        if (Volumes.policy(now).equals("Delete")
+                && !new Volumes(store).isInUse(now)
+                && !isAvailable(Volumes.pod(text(now, "/spec/claimRef/name")))) {
             unsafe.add("releasing " + name(now) + " before its member has caught up");
         }
         // A full stop is approved, and has no quorum to keep.
@@ -64,6 +69,7 @@ final class Witness {
         }
         List<String> leaving = new ArrayList<>(Controllers.pods(old));
         leaving.removeAll(Controllers.pods(now));
+        joining.removeIf(pod -> store.objects.containsKey("pod/" + pod));
         boolean rolls = !old.at("/spec/template").equals(now.at("/spec/template"));
         if (!leaving.isEmpty()
                 || !text(old, "/spec/template/spec/containers/0/image")
@@ -71,18 +77,31 @@ final class Witness {
             preparations.putIfAbsent("before the change of " + Store.key(now), servers.done + " " + servers.brokers);
         }
         if (rolls && !text(now, "/spec/updateStrategy/type").equals("OnDelete")) {
-            disrupts(old, Controllers.pods(old), leaving, "the new template of " + name(now));
+            // A rollout begins at the highest ordinal, and reaches a ready pod only when those above it are ready
+            // again.
+            List<String> pods = Controllers.pods(old);
+            List<String> ignored = new ArrayList<>(leaving);
+            ignored.addAll(joining);
+            for (int i = pods.size() - 1;
+                    i >= 0 && !Controllers.isReady(store.objects.get("pod/" + pods.get(i)));
+                    i--) {
+                ignored.add(pods.get(i));
+            }
+            disrupts(old, pods, ignored, "the new template of " + name(now));
         } else {
             disrupts(old, leaving, leaving, "scaling down " + name(now));
         }
+        Controllers.pods(now).stream()
+                .filter(pod -> !Controllers.pods(old).contains(pod))
+                .forEach(joining::add);
     }
 
-    void deletes(ObjectNode object) {
+    void deletes(ObjectNode object, boolean keepsPods) {
         String key = Store.key(object);
         if (!OWN.matcher(key).matches() && !key.startsWith("job/statefulstack-probe-")) {
             deleted.add(key);
         }
-        if (key.startsWith("statefulset/")) {
+        if (key.startsWith("statefulset/") && keepsPods) {
             orphaned.put(key, object);
         } else if (key.startsWith("pod/")) {
             disrupts(object, List.of(name(object)), List.of(name(object)), "deleting " + key);
@@ -101,7 +120,7 @@ final class Witness {
 
     void runs(ObjectNode pod, String command) {
         String leaving = Servers.disrupted(name(pod), command);
-        if (leaving != null) {
+        if (leaving != null && !servers.leaders.staysIn(command)) {
             disrupts(
                     pod,
                     List.of(name(pod)),

@@ -43,7 +43,7 @@ public interface Rebuild {
      * One rebuild.
      *
      * @param isUp whether the member is ready; otherwise its disk may be lost
-     * @param others all other members, first those that serve clients
+     * @param others all other members, first those that serve clients, and among them the ready ones
      */
     record Scene(Console console, Pod member, boolean isUp, List<Pod> others) {
         /** Returns the member to ask about the cluster. */

@@ -244,7 +244,7 @@ final class ActionRunner {
         return left == 0 ? Poll.DONE : Poll.pending(Counts.of(left, "pod") + " still terminating");
     }
 
-    private Poll capacity(Action action, Operation.AwaitCapacity capacity) {
+    Poll capacity(Action action, Operation.AwaitCapacity capacity) {
         Kube.Result result = kube.run(Kube.QUICK, "", Kube.in(action.namespace(), capacity.arguments()));
         long grown = result.out()
                 .lines()

@@ -120,6 +120,21 @@ final class Execution {
                                                 .filter(Resolution::rewritesTemplate)
                                                 .isPresent())))
                 .toList());
+        for (int index = 0; index < progress.start().step(); index++) {
+            Step step = schedule.steps().get(index);
+            if (!schedule.isDone(index, options) && lacksCapacity(step)) {
+                log.line("expanding again, because a PVC was replaced since step " + schedule.number(index));
+                step.actions().forEach(action -> perform(step, action));
+            }
+        }
+    }
+
+    /** Whether the step expands PVCs, and one is too small. Until the manifests are applied, a replaced PVC gets the old size. */
+    private boolean lacksCapacity(Step step) {
+        return Schedule.applied(step).isEmpty()
+                && step.actions().stream()
+                        .anyMatch(action -> action.operation() instanceof Operation.AwaitCapacity capacity
+                                && !runner.capacity(action, capacity).isDone());
     }
 
     private Cleanup cleanup(StackName stack) {
@@ -194,8 +209,7 @@ final class Execution {
                     + (pending.isEmpty() ? "an earlier run has finished it" : "--done " + schedule.id(index)));
             return;
         }
-        String advice = "\nRun the same command to continue from there. If you do the step by hand, add --done "
-                + schedule.id(index) + ".";
+        String advice = advice(index, step);
         // Before the first step there is nothing to remember, and a fresh plan is better than an old one.
         if (index > 0) {
             StoppedException.within(
@@ -204,7 +218,10 @@ final class Execution {
         pauseIfNeeded(index, step);
         StoppedException.within("stopped at step " + number + ": ", advice, () -> {
             passGates(index);
-            for (Position position : pending) {
+            List<Position> all = schedule.positions().stream()
+                    .filter(each -> each.step() == index)
+                    .toList();
+            for (Position position : !all.equals(pending) && lacksCapacity(step) ? all : pending) {
                 Action action = schedule.action(position);
                 Guard guard = disruptions.beforePodDeletion(index, action);
                 if (guard != null) {
@@ -225,6 +242,21 @@ final class Execution {
                 }
             }
         });
+    }
+
+    /** A revert of larger volumes is a move. If its check refuses it, the operation that it would abandon is still the way out. */
+    private String advice(int index, Step step) {
+        boolean checksRevert = index == 0
+                && step.actions().stream()
+                        .anyMatch(action -> action.operation() instanceof Operation.CheckVolumes
+                                && resolution(action.target())
+                                        .filter(each -> each.kind() == Kind.ABANDON
+                                                && each.undo().isEmpty())
+                                        .isPresent());
+        return checksRevert
+                ? "\nRun the same command to check again, or finish the earlier apply with the manifests that began it."
+                : "\nRun the same command to continue from there. If you do the step by hand, add --done "
+                        + schedule.id(index) + ".";
     }
 
     private void passGates(int index) {
@@ -284,7 +316,6 @@ final class Execution {
     }
 
     private void perform(Step step, Action action) {
-
         if (PlanText.checksSecrets(step)) {
             runner.check(action);
         } else if (action.operation() instanceof Operation.Routine routine) {

@@ -54,7 +54,8 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
         LiveStack now = stack.now();
         List<Rebuild.Pod> others = now.members().stream()
                 .filter(other -> !other.name().equals(pod))
-                .sorted(Comparator.comparing(other -> !system().servesClients(other.set())))
+                .sorted(Comparator.comparing((LiveStack.Member other) -> !system().servesClients(other.set()))
+                        .thenComparing(other -> !other.isReady()))
                 .map(other -> new Rebuild.Pod(other.set(), other.name()))
                 .toList();
         return new Rebuild.Scene(
@@ -138,8 +139,12 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                 .orElseGet(() -> session.servers.ask(all, scope).problem());
     }
 
-    /** Throws if the member has data that no other has, unless it is down and the user accepts the loss. Returns whether there is any. */
-    boolean checkCopies() {
+    /**
+     * Throws if the member has data that no other has, unless it is down and the user accepts the loss. Returns whether there is any.
+     *
+     * @param isInMove whether a volume move has begun, which any other change would have to wait for
+     */
+    boolean checkCopies(boolean isInMove) {
         Rebuild.Scene scene = scene();
         Set<String> sole = new TreeSet<>(system().rebuild().unreplicated(scene));
         if (sole.isEmpty()) {
@@ -150,7 +155,8 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
             throw console()
                     .failure(
                             pod + " has data that no other member has: " + names,
-                            "first give each more replicas, in a change of its own, or remove what nobody needs");
+                            (isInMove ? "apply the former manifests, and then" : "first")
+                                    + " give each more replicas, in a change of its own, or remove what nobody needs");
         }
         if (!session.options.acceptedRisks().contains(DATA_LOST)) {
             throw console()

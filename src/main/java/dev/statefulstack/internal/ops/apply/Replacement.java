@@ -43,6 +43,8 @@ final class Replacement {
     /** The PersistentVolume of each old PVC, by the PVC's UID. */
     private final Map<String, String> old = new TreeMap<>();
 
+    private boolean isInMove;
+
     Replacement(Session session, RunningStack stack, String pod) {
         this.session = session;
         this.stack = stack;
@@ -88,6 +90,12 @@ final class Replacement {
             session.log.line("finishing the replacement of " + pod);
             earlier.rebuild(earlier::isOld, ignored);
         }
+    }
+
+    /** Replaces the member as a part of a {@link VolumeMove}. */
+    void move() {
+        isInMove = true;
+        run(true);
     }
 
     /**
@@ -227,13 +235,13 @@ final class Replacement {
         checks.checkRoom(volumes);
         checks.checkHealth();
         // A member that the user cannot replace should not cost a switchover or a repair.
-        boolean losesData = checks.checkCopies();
+        boolean losesData = checks.checkCopies(isInMove);
         Duration checked = session.cluster.timer().now();
         boolean hasMoved = handOver();
         rebuild.prepare(checks.scene());
         if (hasMoved || session.cluster.timer().hasPassed(Duration.ofMinutes(1), checked)) {
             checks.checkHealth();
-            losesData = checks.checkCopies();
+            losesData = checks.checkCopies(isInMove);
         }
         claims.forEach(claim -> old.put(claim.uid(), MemberVolumes.volume(claim)));
         StringBuilder note = new StringBuilder(pod);

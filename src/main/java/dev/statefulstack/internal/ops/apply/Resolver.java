@@ -6,6 +6,7 @@ import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.Comparer.Alone;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
@@ -79,6 +80,10 @@ final class Resolver {
         Set<ProcedureKind> reverted = plan.procedures();
         reverted.removeIf(
                 kind -> !wanted.change().isApplicable() || wanted.procedures().contains(kind));
+        // A script that stops the stack plans no move, but still wants its volumes unless it changes them again.
+        if (Collections.disjoint(next.procedures(), List.of(ProcedureKind.VOLUME_MOVE, ProcedureKind.RECREATION))) {
+            reverted.remove(ProcedureKind.VOLUME_MOVE);
+        }
         if (reverted.contains(ProcedureKind.UPGRADE) || !next.change().isApplicable()) {
             if (progress.is(Mark.COMMITTED)) {
                 throw contradiction(next.change());
@@ -88,10 +93,22 @@ final class Resolver {
         if (reverted.isEmpty() && !owesSteps()) {
             return new Resolution(Kind.ABANDON, operation, goal, false, List.of(), live);
         }
-        if (reverted.isEmpty() && isPlain(next)) {
+        Set<ProcedureKind> following = next.procedures();
+        if (addsReplicas(script)) {
+            following.add(ProcedureKind.SCALE_UP);
+        } else if (reverted.isEmpty() && isPlain(next)) {
             return correct(script, wanted, mayCorrectFirst);
         }
-        return mustFinish(reverted, next.procedures()) ? correctContainers(script, false) : abandon();
+        return mustFinish(reverted, following) ? correctContainers(script, false) : abandon();
+    }
+
+    /** Whether the script adds replicas. That is no correction: the record keeps its target, so it would look like a foreign change. */
+    private boolean addsReplicas(List<Document> script) {
+        return Workload.statefulSetsIn(script).stream()
+                .anyMatch(set -> Footprint.find(goal.manifests(), set.document())
+                        .filter(target ->
+                                new Workload(target).replicas() > 0 && new Workload(target).replicas() < set.replicas())
+                        .isPresent());
     }
 
     /** Whether a new plan would miss something. It finds manifests that are not applied, and waits for rollouts. */

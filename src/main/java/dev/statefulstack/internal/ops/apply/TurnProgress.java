@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
+import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
 import dev.statefulstack.internal.ops.live.StackName;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,14 @@ final class TurnProgress {
                 return operation;
             }
             Journal.Entry entry = Journal.Entry.at(position, track, operation);
-            (isNew ? created : changed).add(entry);
+            if (isNew && entry.operation().progress().is(Mark.COMMITTED)) {
+                // Past its point of no return, a record without its Secret counts as damaged. So the Secret comes
+                // first.
+                created.add(Journal.Entry.at(Position.before(position.step()), track, operation));
+                changed.add(entry);
+            } else {
+                (isNew ? created : changed).add(entry);
+            }
             return entry.operation();
         });
         if (!created.isEmpty()) {

@@ -62,7 +62,7 @@ final class VolumeMove {
                                     stack.found().sets())
                             .isEmpty()
                     && members.stream().allMatch(LiveStack.Member::isReady)) {
-                checks.checkCopies();
+                checks.checkCopies(false);
             }
         }
     }
@@ -93,6 +93,6 @@ final class VolumeMove {
 
     private void replace(String pod) {
         session.log.line("replacing " + pod);
-        new Replacement(session, stack, pod).run(true);
+        new Replacement(session, stack, pod).move();
     }
 }
