@@ -4,7 +4,11 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.ScalarNode;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -56,6 +60,27 @@ public final class AppliedManifest {
             metadata = metadata.with(field, null);
         }
         return new Document(root.with("metadata", metadata), "", live.namespace());
+    }
+
+    /** Returns a live object as it would be if its last manifest had had another value in a field of its spec. */
+    public static Document withSpec(Document live, String field, Node value) {
+        MapNode root = with(live.root(), value, "spec", field);
+        if (StoredObject.hasLastApplied(live)) {
+            String applied = YamlWriter.write(List.of(with(of(live), value, "spec", field)));
+            root = with(root, ScalarNode.string(applied), "metadata", "annotations", StoredObject.LAST_APPLIED);
+        }
+        return new Document(root, "", live.namespace());
+    }
+
+    private static MapNode with(MapNode map, Node value, String... path) {
+        return map.with(
+                path[0],
+                path.length == 1
+                        ? value
+                        : with(
+                                (MapNode) Objects.requireNonNull(map.get(path[0])),
+                                value,
+                                Arrays.copyOfRange(path, 1, path.length)));
     }
 
     /** Whether only server-side apply knows the object's last manifest, so that a client-side one would remove no field. */

@@ -39,6 +39,10 @@ final class Procedure {
 
     private final Map<Heading, List<Action>> first = new LinkedHashMap<>();
     private final Map<Heading, List<Action>> before = new LinkedHashMap<>();
+
+    /** The commands that take members out. They follow the other preparations, which may pause. */
+    private final Map<Heading, List<Action>> removals = new LinkedHashMap<>();
+
     private final Map<Heading, List<Action>> justBefore = new LinkedHashMap<>();
     private final Map<Heading, List<Action>> awaited = new LinkedHashMap<>();
     private final Map<Heading, List<Action>> after = new LinkedHashMap<>();
@@ -95,7 +99,7 @@ final class Procedure {
             }
             remedies.computeIfAbsent(verdict.spot().object().document(), document -> new ArrayList<>())
                     .add(remedy);
-            collect(remedy.before(), remedy.isFirst() ? first : before);
+            collect(remedy.before(), remedy.isFirst() ? first : remedy.leavesUnready() ? removals : before);
             collect(remedy.justBefore(), justBefore);
             collect(remedy.reruns().stream().map(Procedure::rerun).toList(), awaited);
             collect(remedy.awaited(), awaited);
@@ -108,6 +112,7 @@ final class Procedure {
         }
         List<Step> steps = new ArrayList<>(listed(first));
         steps.addAll(listed(before));
+        steps.addAll(listed(removals));
         steps.addAll(listed(justBefore));
         servers.addAll(inTurn.keySet());
         Unit last = new Unit();

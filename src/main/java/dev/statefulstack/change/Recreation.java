@@ -123,6 +123,17 @@ final class Recreation {
             // A stack that has never run has no PVCs.
             commands.add(before.replicas() == 0 ? patch.doneIf("\\(NotFound\\)") : patch);
         }
+        // A new member may get the PVC that a former one has left. The plan cannot know whether it exists, so it does
+        // not print this.
+        List<Action> returning = members(after, before).stream()
+                .filter(pod -> !staying.contains(pod))
+                .map(pod -> Actions.patch(
+                                before.document(), Selection.named(ResourceType.PVC, claim + "-" + pod), request)
+                        .doneIf("\\(NotFound\\)|can not be less than"))
+                .toList();
+        if (!commands.isEmpty()) {
+            commands.set(0, commands.get(0).requiring(returning));
+        }
         // A file system grows only while a pod mounts it.
         if (!claims.isEmpty() && before.replicas() > 0) {
             commands.add(grown(claims, size));

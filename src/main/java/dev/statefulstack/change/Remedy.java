@@ -63,6 +63,7 @@ public final class Remedy {
     private boolean deletesObject;
     private boolean keepsRisk;
     private boolean isFirst;
+    private boolean leavesUnready;
     private String downtime = "";
     private ShellLine shell = ShellLine.PLAIN;
 
@@ -93,6 +94,7 @@ public final class Remedy {
 
     /** Declares that the removed members are no longer ready once they have left, before the manifests delete their pods. */
     public Remedy leavingUnready(StatefulSetPair set) {
+        leavesUnready = true;
         boolean awaitsAll = set.before().isInPhase()
                 && set.after().document().secureState()
                         == set.before().document().secureState().next();
@@ -131,6 +133,11 @@ public final class Remedy {
 
     void dropManualBackup() {
         before.removeIf(step -> step.key().equals(MANUAL_BACKUP));
+    }
+
+    /** See {@link #leavingUnready}. */
+    boolean leavesUnready() {
+        return leavesUnready;
     }
 
     boolean isFirst() {

@@ -109,7 +109,7 @@ final class StorageChange {
                                 "Check that the StorageClass exists, that the data fits, and that it is replicated.",
                                 List.of(Actions.of(after, new Operation.CheckVolumes(after))))
                         .after(
-                                "move-volumes:" + after.name(),
+                                Operation.MoveVolumes.key(after),
                                 "One at a time, delete " + ScaleChange.shown(claims)
                                         + ", and rebuild each member from the others.",
                                 List.of(Actions.of(after, new Operation.MoveVolumes(after)))));

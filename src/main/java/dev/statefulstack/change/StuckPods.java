@@ -116,7 +116,7 @@ public final class StuckPods {
                     ResourceType.POD);
         }
         // kubectl can miss the deletion of a pod that is recreated at once, and then waits forever.
-        return Actions.delete(stored.document(), selected, Flag.NO_WAIT);
+        return Actions.delete(stored.document(), selected, Flag.NO_WAIT).forUnreadyPods();
     }
 
     private boolean isUpdated(Document pod) {

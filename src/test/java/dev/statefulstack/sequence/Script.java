@@ -13,7 +13,7 @@ final class Script {
         CURRENT,
         /** Each stack as the latest {@code apply} that worked on it declared it. */
         BEGUN,
-        /** Each stack as it was last applied in full. */
+        /** Each stack as it was last applied in full, or before its unfinished revert. */
         FORMER
     }
 
@@ -54,17 +54,22 @@ final class Script {
     }
 
     void restore(Version version) {
-        if (version != Version.CURRENT) {
-            current.putAll(version == Version.BEGUN ? begun : former);
+        if (version == Version.BEGUN) {
+            current.putAll(begun);
+        } else if (version == Version.FORMER) {
+            current.putAll(former);
         }
     }
 
     void began(Declaration stack) {
-        begun.put(stack.name(), stack);
+        Declaration abandoned = begun.put(stack.name(), stack);
+        if (stack.equals(former.get(stack.name())) && !stack.equals(abandoned)) {
+            former.put(stack.name(), abandoned);
+        }
     }
 
     void finished(Declaration stack) {
-        began(stack);
+        begun.put(stack.name(), stack);
         former.put(stack.name(), stack);
     }
 }

@@ -9,6 +9,7 @@ import tools.jackson.databind.JsonNode;
 /** The command line of one kubectl call. */
 final class Arguments {
     private static final List<String> WITH_VALUE = List.of("-o", "-f", "-l", "-n", "-c", "-p");
+    private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
     final String verb;
     final List<String> words = new ArrayList<>();
@@ -78,7 +79,17 @@ final class Arguments {
         if (field.startsWith("metadata.name=") && !field.endsWith("=" + Store.name(object))) {
             return false;
         }
-        for (String term : option("--selector").split(",", -1)) {
+        for (String term : option("--selector").split(",(?![^(]*\\))", -1)) {
+            String[] set = term.split(" in \\(|\\)", -1);
+            if (set.length > 1) {
+                String value = set[0].equals(POD_NAME)
+                        ? Store.name(object)
+                        : object.at("/metadata/labels").path(set[0]).asString("");
+                if (!List.of(set[1].split(",", -1)).contains(value)) {
+                    return false;
+                }
+                continue;
+            }
             String[] parts = term.split("=", 2);
             JsonNode value = object.at("/metadata/labels").path(parts[0]);
             if (!term.isEmpty()

@@ -39,6 +39,7 @@ public final class Action {
     private boolean needsPrevious;
     private boolean beginsDowntime;
     private boolean isPointOfNoReturn;
+    private boolean isForUnreadyPods;
     private List<Action> undo = List.of();
     private @Nullable Confirmation confirmation;
     private String done = "";
@@ -60,6 +61,7 @@ public final class Action {
         copy.needsPrevious = needsPrevious;
         copy.beginsDowntime = beginsDowntime;
         copy.isPointOfNoReturn = isPointOfNoReturn;
+        copy.isForUnreadyPods = isForUnreadyPods;
         copy.undo = undo;
         copy.confirmation = confirmation;
         copy.done = done;
@@ -91,6 +93,11 @@ public final class Action {
     /** Sets what takes it back if its procedure is abandoned. That must also succeed if the action has had no effect. */
     public Action undoneBy(Action other) {
         return with(operation, copy -> copy.undo = List.of(other));
+    }
+
+    /** It deletes pods because they are not ready. {@code apply} skips it if they have recovered since the plan. */
+    public Action forUnreadyPods() {
+        return with(operation, copy -> copy.isForUnreadyPods = true);
     }
 
     /** A person has to run it: it prompts, or needs a decision. */
@@ -183,6 +190,11 @@ public final class Action {
     /** See {@link #undoneBy}. */
     public List<Action> undo() {
         return undo;
+    }
+
+    /** See {@link #forUnreadyPods}. */
+    public boolean isForUnreadyPods() {
+        return isForUnreadyPods;
     }
 
     public boolean isManual() {

@@ -238,6 +238,11 @@ public sealed interface Operation {
 
     /** Rebuilds each member whose PVCs differ from the StatefulSet's templates. It checks the system's health itself. */
     record MoveVolumes(Workload set) implements Operation {
+        /** Returns the key of its step. */
+        public static String key(Workload set) {
+            return "move-volumes:" + set.name();
+        }
+
         @Override
         public List<Permission> permissions(String namespace) {
             return Actions.concat(

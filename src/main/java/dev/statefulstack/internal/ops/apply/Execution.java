@@ -236,7 +236,7 @@ final class Execution {
                 if (index == schedule.firstApply() && position.equals(pending.get(0))) {
                     runner.apply(unplanned());
                 }
-                if (!prunesWanted(step, action)) {
+                if (!prunesWanted(step, action) && !deletesRecoveredPods(action)) {
                     deleteStuckPods(action);
                     perform(step, action);
                 }
@@ -301,6 +301,14 @@ final class Execution {
                 && Schedule.applied(step).isEmpty()
                 && Footprint.find(proposal.survey().target().documents(), object)
                         .isPresent();
+    }
+
+    /** Whether pods that the plan has found stuck are ready by now. The rollout then replaces them, one at a time. */
+    private boolean deletesRecoveredPods(Action action) {
+        return action.isForUnreadyPods()
+                && action.operation() instanceof Write.Delete delete
+                && session.kube.get(action.namespace(), delete.objects().query().toArray(String[]::new)).stream()
+                        .allMatch(pod -> WorkloadStatus.hasCondition(pod, "Ready"));
     }
 
     /** Deletes the unready pods that lack a corrected template, before the wait for them. The controller would wait for them too. */

@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
+import static java.util.function.Predicate.not;
+
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.EnvironmentChange;
@@ -84,16 +86,27 @@ final class Planner {
                         stack -> !first.contains(stack) && (changed.contains(stack) || resolutions.containsKey(stack)));
         resolutions.keySet().retainAll(stacks);
         Map<StackName, Goal> goals = new TreeMap<>();
+        // A dry run would accept any change of the immutable fields of what a cleanup restores, and misjudge a dropped
+        // move.
+        List<Document> recreated = new ArrayList<>();
+        resolutions.values().forEach(each -> recreated.addAll(Schedule.applied(each.undo())));
         for (StackName stack : stacks) {
             Resolution resolution = resolutions.get(stack);
             List<Document> objects = resolution == null ? live.getOrDefault(stack, List.of()) : resolution.objects();
+            if ((resolution == null || resolution.kind() == Kind.ABANDON) && !UnfinishedApply.mayDrop(options)) {
+                DroppedMove move =
+                        new DroppedMove(cluster.kube(), survey.records().of(stack), script(stack));
+                List<Document> unmoved = objects.stream().map(move::baseline).toList();
+                unmoved.stream().filter(not(objects::contains)).forEach(recreated::add);
+                objects = unmoved;
+            }
             goals.put(
                     stack,
                     resolution != null && resolution.kind() == Kind.CONTINUE
                             ? resolution.goal()
                             : new Goal(objects, script(stack), Collections.emptySet(), isWhole(stack), false));
         }
-        return propose(survey, earlier, resolutions, goals, defers);
+        return propose(survey, earlier, resolutions, goals, recreated, defers);
     }
 
     private Proposal propose(
@@ -101,6 +114,7 @@ final class Planner {
             EarlierRuns earlier,
             Map<StackName, Resolution> resolutions,
             Map<StackName, Goal> goals,
+            List<Document> recreated,
             boolean defers) {
         Set<StackName> continued = Proposal.with(Kind.CONTINUE, resolutions);
         List<Document> baseline = combined(survey.objects().documents(), goals, Goal::baseline);
@@ -119,7 +133,7 @@ final class Planner {
                 manifests,
                 each -> !survey.missingNamespaces().contains(each.namespace())
                         && !owners.isIn(each, continued)
-                        && !isRestored(each, resolutions)));
+                        && Footprint.find(recreated, each).isEmpty()));
         goals.replaceAll((stack, goal) -> continued.contains(stack) ? goal : goal.withAnswers(answers));
         goals.values().forEach(goal -> answers.putAll(Comparer.answers(goal)));
         Change change = comparer.of(goals.values().stream().anyMatch(Goal::hasFormerSteps))
@@ -134,14 +148,6 @@ final class Planner {
                 goals,
                 resolutions,
                 defers);
-    }
-
-    /** Whether a cleanup creates the object again. A dry run would now accept any change of its immutable fields. */
-    private boolean isRestored(Document manifest, Map<StackName, Resolution> resolutions) {
-        return owners.of(manifest)
-                .map(resolutions::get)
-                .flatMap(each -> Footprint.find(Schedule.applied(each.undo()), manifest))
-                .isPresent();
     }
 
     /** Returns the goals' documents and those of no stack, as far as possible in the given order. */

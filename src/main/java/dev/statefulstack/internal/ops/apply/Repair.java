@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -30,13 +31,25 @@ final class Repair {
     String evidence() {
         String update = status("updateRevision");
         if (!update.equals(status("currentRevision"))
-                && members.explainsAll(pod -> revision(pod).equals(update))) {
+                && members.explainsAll(pod -> revision(pod).equals(update))
+                && !hasPassedReadyPod(update)) {
             return "it replaces the template of an unfinished rollout";
         }
         if (raisesMemory() && hasEnded(OUT_OF_MEMORY)) {
             return "it raises the memory limit of a container that ran out of memory";
         }
         return "";
+    }
+
+    /** Whether a ready pod above an unready one has the revision. A new template would restart it first, while the other is down. */
+    private boolean hasPassedReadyPod(String update) {
+        List<String> unavailable = members.unavailable();
+        return !unavailable.isEmpty()
+                && members.pods().stream()
+                        .anyMatch(pod -> revision(pod).equals(update)
+                                && !unavailable.contains(pod.name())
+                                && members.names().indexOf(pod.name())
+                                        < members.names().indexOf(unavailable.get(unavailable.size() - 1)));
     }
 
     /** @param reportsFullVolume asks the servers */

@@ -26,7 +26,7 @@ class HealthGateTest {
             .memory("1Gi")
             .storage("10Gi");
 
-    /** @param pods by ordinal: R is ready, and all others are not. X has the revision of an unfinished rollout, M was OOM-killed, and D had a full disk */
+    /** @param pods by ordinal: R and U are ready, and all others are not. U and X have the revision of an unfinished rollout, M was OOM-killed, and D had a full disk */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             setting      | RRR  | apply -f         | false | passes
@@ -34,6 +34,8 @@ class HealthGateTest {
             setting      | xRR  | apply -f         | true  | passes
             setting      | RRx  | apply -f         | false | passes
             setting      | RXR  | apply -f         | false | passes
+            setting      | RXU  | apply -f         | false | blocked
+            setting      | RXU  | apply -f         | true  | passes
             setting      | xxx  | apply -f         | false | passes
             setting      | xXR  | apply -f         | false | blocked
             more memory  | xRR  | apply -f         | false | blocked
@@ -180,8 +182,8 @@ class HealthGateTest {
                     """.formatted(
                             set,
                             i,
-                            states.charAt(i) == 'X' ? "b" : "a",
-                            states.charAt(i) == 'R' ? "True" : "False",
+                            "UX".indexOf(states.charAt(i)) >= 0 ? "b" : "a",
+                            "RU".indexOf(states.charAt(i)) >= 0 ? "True" : "False",
                             switch (states.charAt(i)) {
                                 case 'M' -> "{reason: OOMKilled}";
                                 case 'D' -> "{reason: Error, message: no space left on device}";
