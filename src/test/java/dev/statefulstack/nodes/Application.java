@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The Deployment {@code orders}. It uses the values that its pod had at its start, so only a restart gives it new ones. */
 final class Application {
-    private static final String PREFIX = "DB_";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** The errors that say that its credentials are wrong, or that it does not trust the server. */
@@ -28,6 +28,7 @@ final class Application {
 
     private final Host run;
     private final Protocol protocol;
+    private final String prefix;
     private final List<Client> clients = new ArrayList<>();
     private String pod = "";
     private Map<String, String> values = Map.of();
@@ -35,6 +36,11 @@ final class Application {
     private long lastProgress;
 
     Application(Host run, Protocol protocol) {
+        this(run, protocol, "db");
+    }
+
+    Application(Host run, Protocol protocol, String server) {
+        prefix = server.toUpperCase(Locale.ROOT) + "_";
         this.run = run;
         this.protocol = protocol;
     }
@@ -136,8 +142,8 @@ final class Application {
         Map<String, String> found = new HashMap<>();
         run.kubectl("exec " + name + " -- env")
                 .lines()
-                .filter(line -> line.startsWith(PREFIX))
-                .map(line -> line.substring(PREFIX.length()).split("=", 2))
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()).split("=", 2))
                 .forEach(pair -> found.put(pair[0], pair[1]));
         for (String file : List.of("CA", "CERTIFICATE")) {
             if (found.containsKey(file + "_FILE")) {

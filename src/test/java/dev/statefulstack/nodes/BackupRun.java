@@ -15,15 +15,12 @@ import java.util.stream.Stream;
 
 /** A scenario with an S3 server beside the cluster's nodes. */
 final class BackupRun implements AutoCloseable {
-    static final Backup STORE = Backup.toS3("s3://backups/eu1", "s3-keys")
-            .endpoint("https://s3.storage.svc.cluster.local:8333")
-            .ca("s3-ca", "ca.crt")
-            .keep(2);
+    static final Backup STORE = store("eu1");
 
     private static final String S3 = Path.of("src/nodes/s3.sh").toAbsolutePath().toString();
     private static final String KEYS =
             "kubectl -n production create secret generic s3-keys --from-literal=access-key-id=test --from-literal=secret-access-key=test-secret";
-    private static final String CA = "kubectl -n production create secret generic s3-ca --from-file=s3/ca.crt\n";
+    static final String CA = "kubectl -n production create secret generic s3-ca --from-file=s3/ca.crt\n";
     private static final Pattern RESTORE =
             Pattern.compile("  restore: \\.\\w+\\(store\\.of\\(\"production\", \"([a-z-]+)\"\\)"
                     + "\\.(?:toTheEnd\\(\\)|at\\(\"([^\"]+)\"\\))(?:\\.history\\(\"([^\"]+)\"\\))?\\)\n");
@@ -44,6 +41,14 @@ final class BackupRun implements AutoCloseable {
                 .start();
         scenario.eventually("the S3 server is ready", () -> scenario.type("test -e s3/ready"));
         scenario.type(CA + KEYS);
+    }
+
+    /** Returns a location in the server's bucket. */
+    static Backup store(String path) {
+        return Backup.toS3("s3://backups/" + path, "s3-keys")
+                .endpoint("https://s3.storage.svc.cluster.local:8333")
+                .ca("s3-ca", "ca.crt")
+                .keep(2);
     }
 
     /** Runs a program in the server's container. */

@@ -93,6 +93,19 @@ class LostNodeNodesTest {
                 StatefulStack.elasticsearch("db").memory("2Gi"));
     }
 
+    /** The settings of elasticsearch.md, with which the kernel notices the loss first. */
+    @Test
+    void elasticsearchWithKeepalives() throws IOException {
+        check(
+                "elasticsearch",
+                Protocol.ELASTICSEARCH,
+                StatefulStack.elasticsearch("db")
+                        .memory("2Gi")
+                        .config("transport.tcp.keep_idle", "5")
+                        .config("transport.tcp.keep_interval", "2")
+                        .config("transport.tcp.keep_count", "4"));
+    }
+
     private static void check(String system, Protocol protocol, ServerBase<?> stack) throws IOException {
         String namespace = system + "-lost";
         try (SecuringRun run = new SecuringRun(system, "lost", protocol)) {

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 
 /** Replaces Elasticsearch's S3 repository by one of the type {@code fs}, on a volume that outlasts the namespace. */
-final class SharedDirectory {
+public final class SharedDirectory {
     private static final String REPOSITORY = """
             repository() { printf '{"type":"fs","settings":{"location":"/snapshots/%s","readonly":%s}}' "$history" "$2"; }
             """;
@@ -34,7 +34,7 @@ final class SharedDirectory {
         scenario.start(yaml);
     }
 
-    private void claim() {
+    void claim() {
         scenario.type("""
                 kubectl delete pv snapshots --ignore-not-found
                 kubectl apply -f - <<END
@@ -51,7 +51,7 @@ final class SharedDirectory {
                 """);
     }
 
-    static ElasticsearchStack mountedIn(ElasticsearchStack stack) {
+    public static ElasticsearchStack mountedIn(ElasticsearchStack stack) {
         return stack.edit(
                         ConfigMap.class,
                         stack.name() + "-backup",

@@ -33,9 +33,17 @@ public final class Interrupter {
 
     private final List<String> writes = new ArrayList<>();
     private final Interruption interruption;
+    private final boolean beginsWithRecord;
     private String struck;
 
-    public Interrupter(Interruption interruption) {
+    /**
+     * Creates one for a command.
+     *
+     * @param beginsWithRecord whether the programs that it runs in pods before any other write are all questions. Real servers have many
+     *     health checks, which would otherwise take most interruptions
+     */
+    public Interrupter(Interruption interruption, boolean beginsWithRecord) {
+        this.beginsWithRecord = beginsWithRecord;
         this.interruption = interruption;
     }
 
@@ -46,7 +54,7 @@ public final class Interrupter {
     public synchronized Fate decide(List<String> arguments, String input) {
         String write = describe(new Arguments(arguments), input);
         boolean hadStruck = struck != null;
-        if (!write.isEmpty()) {
+        if (!write.isEmpty() && !(beginsWithRecord && writes.isEmpty() && write.startsWith("exec "))) {
             writes.add(write);
             if (!hadStruck && interruption.strikes(writes)) {
                 struck = write;

@@ -77,7 +77,7 @@ final class SimulatedInstallation implements Installation {
     public Result run(Command command, List<Declaration> script, Interruption interruption) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        Interrupter interrupter = new Interrupter(interruption);
+        Interrupter interrupter = new Interrupter(interruption, false);
         InterruptedKubectl kubectl = new InterruptedKubectl(cluster, interrupter);
         cluster.witness.deleted.clear();
         String message = "";

@@ -1,0 +1,108 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.sequence.Event;
+import dev.statefulstack.sequence.Sequence;
+import dev.statefulstack.sequence.Trial;
+import dev.statefulstack.sequence.Year;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * One installation of each system lives through a {@link Year}, while an application writes. The packed command of 6c90cb7b installs it,
+ * and this build's runs the operations. Each must keep the invariants of sequences, and pass the checks of a {@link Scenario}'s stage.
+ *
+ * <p>{@code -Dyear.seed=N} selects other operations.
+ */
+@Tag("release")
+class YearNodesTest {
+    private static final long SEED = Long.getLong("year.seed", 1);
+
+    @Test
+    void postgresql() throws IOException {
+        live("db", 15);
+    }
+
+    @Test
+    void kafka() throws IOException {
+        live("kafka", 15);
+    }
+
+    @Test
+    void etcd() throws IOException {
+        live("etcd", 6);
+    }
+
+    @Test
+    void valkey() throws IOException {
+        live("cache", 6);
+    }
+
+    @Test
+    void cassandra() throws IOException {
+        live("ring", 6);
+    }
+
+    @Test
+    void rabbitmq() throws IOException {
+        live("mq", 6);
+    }
+
+    @Test
+    void elasticsearch() throws IOException {
+        live("search", 6);
+    }
+
+    @Test
+    void zookeeper() throws IOException {
+        live("zk", 6);
+    }
+
+    private static void live(String name, int count) throws IOException {
+        YearStack stack = YearStack.named(name);
+        PackedCommand older = PackedCommand.of("6c90cb7b");
+        try (BackupRun backups =
+                new BackupRun(stack.scripts().get(1), stack.scripts().get(0))) {
+            Scenario scenario = backups.scenario;
+            scenario.diagnoseEvery(Duration.ofMinutes(1));
+            if (List.of(Protocol.ETCD, Protocol.ELASTICSEARCH).contains(stack.protocol())) {
+                scenario.cannotAnswer("-- (hostname|getent) ");
+            }
+            NodesInstallation installation = new NodesInstallation(scenario, stack);
+            installation.installWith(older);
+            Application application = new Application(scenario, stack.protocol(), name);
+            application.prepare();
+            scenario.keepWriting(application::write, application::read);
+
+            Trial trial = Trial.of(new Sequence(List.of(stack.installed()), List.of()), installed -> installation);
+            for (Year.Operation operation : Year.operations(SEED, stack.installed(), stack.credentials(), count)) {
+                if (operation.isInterrupted() || operation.name().matches("stopped|class|replace .*")) {
+                    // These hold a member back, or leave the stack without pods.
+                    scenario.expecting(".*");
+                }
+                scenario.stage(operation.events().toString(), () -> {
+                    trial.playAndRecover(operation.events());
+                    assertThat(trial.violations()).as("see apply.log").isEmpty();
+                });
+            }
+            // Elasticsearch rejects its users after a start, until its security index has recovered.
+            if (!stack.protocol().equals(Protocol.ELASTICSEARCH)) {
+                assertThat(application.refusals)
+                        .as("the application was refused")
+                        .isEmpty();
+            }
+            if (!stack.protocol().equals(Protocol.KAFKA)) {
+                backups.backUp();
+            }
+            assertThat(trial.played().events())
+                    .as("each interruption has struck")
+                    .filteredOn(event ->
+                            event instanceof Event.Run run && run.interruption().number() > 0)
+                    .hasSize(count / 3);
+        }
+    }
+}
