@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleaseTestsTest {
     private static final String COMMIT =
             "git add -A; git -c user.name=a -c user.email=a@example.com commit -qm a --allow-empty; ";
+    private static final String INIT = "chmod +x mvn; git init -q; " + COMMIT;
     private static final String MAVEN = """
             #!/bin/bash
             mkdir -p target/surefire-reports
@@ -34,14 +36,17 @@ class ReleaseTestsTest {
         Files.write(Path.of("target/release-tests.txt"), tests);
     }
 
-    @Test
-    void itContinuesAndCountsOnlyWhatHasPassedAtThisCommit() throws Exception {
+    @BeforeEach
+    void createCheckout() throws Exception {
         Files.createDirectories(checkout.resolve("src/release"));
         Files.copy(Path.of("src/release/tests.sh"), checkout.resolve("src/release/tests.sh"));
         Files.writeString(checkout.resolve("mvn"), MAVEN);
         Files.writeString(checkout.resolve(".gitignore"), "target\n");
+    }
 
-        run(137, "chmod +x mvn; git init -q; " + COMMIT + "B='kill -KILL $PPID'", "");
+    @Test
+    void itContinuesAndCountsOnlyWhatHasPassedOnThisCode() throws Exception {
+        run(137, INIT + "B='kill -KILL $PPID'", "");
         assertThat(run(1, "B='exit 1'", ""))
                 .doesNotContain("running A")
                 .containsPattern("failed .* B#b")
@@ -52,9 +57,30 @@ class ReleaseTestsTest {
         assertThat(run(2, "touch edit;", "")).contains("commit your changes");
         assertThat(run(1, COMMIT, "--status"))
                 .doesNotContain("running")
-                .containsPattern("passed .* A#a")
+                .containsPattern("outdated .* A#a")
                 .contains("0 of 3");
         assertThat(run(2, "", "D")).contains("no release test matches");
+    }
+
+    @Test
+    void anotherCloneContinuesFromTheCommittedResults() throws Exception {
+        run(1, INIT + "B='exit 1'", "");
+
+        assertThat(run(0, COMMIT + "git clone -q . target/clone; cd target/clone;", ""))
+                .containsOnlyOnce("running")
+                .contains("running B#b", "3 of 3");
+    }
+
+    @Test
+    void afterAFixEarlierResultsCountUnlessTheirTestHasChanged() throws Exception {
+        run(0, INIT, "A");
+        run(0, "touch first; " + COMMIT + "git tag begin;", "'B|C'");
+
+        assertThat(run(0, "touch fix src/C.java; " + COMMIT, "--since begin"))
+                .contains("running A#a", "running C#c", "3 of 3")
+                .doesNotContain("running B");
+        assertThat(run(2, "", "--since nothing")).contains("'nothing' is not in this branch's history");
+        assertThat(run(2, "", "--since")).contains("usage");
     }
 
     private String run(int exitCode, String before, String arguments) throws Exception {
