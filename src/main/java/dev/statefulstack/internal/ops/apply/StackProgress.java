@@ -35,6 +35,11 @@ record StackProgress(List<String> steps, int action, int actions, Set<Mark> mark
         return marks.contains(mark);
     }
 
+    /** Whether a record without its Secret is damaged: no new plan can replace the steps after the point of no return. */
+    boolean needsSecret() {
+        return !steps.isEmpty() && is(Mark.COMMITTED) && !is(Mark.ABANDONED);
+    }
+
     StackProgress with(Mark mark) {
         Set<Mark> more = new TreeSet<>(marks);
         more.add(mark);

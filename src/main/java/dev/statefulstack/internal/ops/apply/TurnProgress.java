@@ -27,6 +27,9 @@ final class TurnProgress {
 
     private final Set<StackName> unsaved = new TreeSet<>();
 
+    /** The operations that must be marked as abandoned before the new records delete their Secrets. */
+    private final List<UnfinishedApply> superseded = new ArrayList<>();
+
     TurnProgress(Proposal proposal, Schedule schedule, Session session) {
         this.schedule = schedule;
         owners = proposal.owners();
@@ -45,6 +48,9 @@ final class TurnProgress {
                         UnfinishedApply.begin(
                                 stack, Objects.requireNonNull(proposal.goals().get(stack))));
                 unsaved.add(stack);
+                if (resolution != null && resolution.operation().progress().needsSecret()) {
+                    superseded.add(resolution.operation());
+                }
             } else if (resolution.kind() == Kind.CONTINUE) {
                 operations.put(stack, resolution.operation());
             }
@@ -102,6 +108,7 @@ final class TurnProgress {
             return entry.operation();
         });
         if (!created.isEmpty()) {
+            superseded.forEach(journal::abandon);
             journal.create(created);
         }
         journal.update(changed);

@@ -34,7 +34,7 @@ record UnfinishedApply(StackName stack, SigningKey key, Goal goal, StackProgress
         Map<String, String> data = record.section(Section.APPLY);
         StackProgress progress = StackProgress.of(data);
         if (secret == null) {
-            if (progress.steps().isEmpty() || !progress.is(Mark.COMMITTED)) {
+            if (!progress.needsSecret()) {
                 return null;
             }
             throw damaged(record, "has lost its Secret");
