@@ -39,6 +39,11 @@ final class ExampleShop {
         source = source.replace(old, replacement);
     }
 
+    /** Returns the source as a script that emits its first environment. */
+    String script() {
+        return source.replace("package com.example;", "") + "emit(new Platform().environments().get(0));\n";
+    }
+
     String yaml(Scenario scenario) {
         return scenario.type("javac -J-XX:TieredStopAtLevel=1 -proc:none -d classes -cp '" + Processes.CLASS_PATH + "' "
                 + scenario.file("Platform.java", source) + "\n" + """

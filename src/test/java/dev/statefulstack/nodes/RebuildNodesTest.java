@@ -2,7 +2,10 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.stack.ServerBase;
+import dev.statefulstack.stack.Settings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +39,7 @@ class RebuildNodesTest {
             scenario.cannotAnswer("search.*-- hostname ");
             SharedDirectory snapshots = new SharedDirectory(scenario);
             declare();
-            snapshots.start(shop.yaml(scenario));
+            start(snapshots);
             fill(run);
             String oldPassword = scenario.secret("db-login-orders", "password");
 
@@ -50,13 +53,13 @@ class RebuildNodesTest {
             shop.edit(".bootstrapped()", "");
             shop.edit(APPLICATIONS, NO_APPLICATIONS);
             scenario.file("apply.log", "");
-            snapshots.start(shop.yaml(scenario));
+            start(snapshots);
             assertThat(scenario.type("cat apply.log").split("the bucket has no later data", -1))
                     .hasSize(calls.size() + 1);
             checkData();
 
             shop.edit("connect" + NO_APPLICATIONS, "connect" + APPLICATIONS);
-            scenario.update("the applications are back", shop.yaml(scenario));
+            apply("the applications are back");
             assertThat(throughPooler(scenario.secret("db-login-orders", "password"), NEAREST))
                     .isEqualTo("2\n");
             assertThat(throughPooler(oldPassword, NEAREST)).contains("authentication failed");
@@ -75,12 +78,10 @@ class RebuildNodesTest {
     }
 
     private static String page(String words) {
-        return Pages.block("rebuild", words)
-                .replace("shop.jsh", "manifests.yaml")
-                .replace(" shop", " production");
+        return Pages.block("rebuild", words).replaceAll(" shop(?!\\.jsh)", " production");
     }
 
-    /** All systems but PostgreSQL have one member, to fit two cores. */
+    /** All systems but PostgreSQL have one member, to fit two cores. The versions are pinned to those of the test images. */
     private void declare() throws IOException {
         shop = new ExampleShop();
         shop.edit("shop(\"development\").development(),", "");
@@ -91,6 +92,14 @@ class RebuildNodesTest {
                 "cache, rabbit, " + SharedDirectory.class.getName() + ".mountedIn(search), connect,");
         for (String stack : List.of("kafka", "rabbit", "cache")) {
             shop.edit(stack(stack), stack(stack) + ".replicas(1)");
+        }
+        for (ServerBase<?> server : List.<ServerBase<?>>of(
+                StatefulStack.postgresql("db"),
+                StatefulStack.valkey("cache"),
+                StatefulStack.rabbitmq("rabbit"),
+                StatefulStack.elasticsearch("search"))) {
+            String image = scenario.built(Settings.imageOf(server));
+            shop.edit(stack(server.name()), stack(server.name()) + ".image(\"" + image + "\")");
         }
         shop.edit(".storage(\"100Gi\")", ".storage(\"100Gi\").extension(\"orders\", \"vector\").pooler(1)");
         shop.edit("var orders =", """
@@ -120,7 +129,23 @@ class RebuildNodesTest {
 
     private void bootstrapped(String change) {
         shop.edit(stack("search"), stack("search") + ".bootstrapped()");
-        scenario.update(change, shop.yaml(scenario));
+        apply(change);
+    }
+
+    /** The Secrets come first, because the PVC that stands in for Elasticsearch's bucket looks like data that depends on them. */
+    private void start(SharedDirectory snapshots) {
+        scenario.type("statefulstack secrets --create " + scenario.file("shop.jsh", shop.script()));
+        snapshots.claim();
+        apply("the start");
+    }
+
+    /** The page names no flag, so none may be needed. */
+    private void apply(String change) {
+        scenario.type("statefulstack run " + scenario.file("shop.jsh", shop.script()) + " >manifests.yaml");
+        scenario.stage(change, () -> {
+            var result = scenario.run("statefulstack apply --yes shop.jsh 2>&1 | tee -a apply.log", Duration.ofHours(1));
+            assertThat(result.exitCode()).as(result.out()).isZero();
+        });
     }
 
     /** Runs steps 2 and 3. Returns the call of each stack's line {@code restore:}. */
