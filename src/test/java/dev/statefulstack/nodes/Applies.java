@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ControlPlane.Result;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,14 +33,24 @@ final class Applies {
     }
 
     private String run(UnaryOperator<String> script) {
+        // It may run several rollouts, and has its own timeout for each.
+        Result result = withManualSteps(scenario, done -> scenario.run(script.apply(apply + done), Duration.ofHours(1)));
+        assertThat(result.exitCode()).as(result.out()).isZero();
+        return result.out();
+    }
+
+    /**
+     * Runs a command until it no longer pauses for a manual step, and types the commands of each such step.
+     *
+     * @param command takes the {@code --done} flags so far
+     */
+    static Result withManualSteps(Scenario scenario, Function<String, Result> command) {
         StringBuilder done = new StringBuilder();
         while (true) {
-            // It may run several rollouts, and has its own timeout for each.
-            Result result = scenario.run(script.apply(apply + done), Duration.ofHours(1));
-            Matcher step = MANUAL_STEP.matcher(result.out());
+            Result result = command.apply(done.toString());
+            Matcher step = MANUAL_STEP.matcher(result.out() + result.err());
             if (result.exitCode() != PAUSED || !step.find()) {
-                assertThat(result.exitCode()).as(result.out()).isZero();
-                return result.out();
+                return result;
             }
             scenario.type(step.group(2));
             done.append(' ').append(step.group(1));

@@ -87,13 +87,7 @@ final class NodesInstallation implements Installation {
                 + (interruption.kind() == Interruption.Kind.SLOW_FROM ? " --timeout 2m" : "");
         Map<String, String> before = lasting();
         Interrupter interrupter = new Interrupter(interruption, !command.verb().equals("switchover"));
-        ControlPlane.Result result =
-                InterruptedRun.of(scenario, packed.words() + line + " > >(tee running.log)", interrupter);
-        scenario.type("cat >>apply.log <"
-                + scenario.file(
-                        "last.log",
-                        "%n$ statefulstack %s%n%s%s(exit code %d after %s)%n"
-                                .formatted(line, result.out(), result.err(), result.exitCode(), interrupter.writes())));
+        ControlPlane.Result result = Applies.withManualSteps(scenario, done -> logged(line + done, interrupter));
         look();
         if (!interrupter.writes().isEmpty()) {
             answers.clear();
@@ -110,6 +104,17 @@ final class NodesInstallation implements Installation {
                 result.err(),
                 interrupter.writes(),
                 before.values().stream().collect(Collectors.toSet()));
+    }
+
+    private ControlPlane.Result logged(String line, Interrupter interrupter) {
+        ControlPlane.Result result =
+                InterruptedRun.of(scenario, packed.words() + line + " > >(tee running.log)", interrupter);
+        scenario.type("cat >>apply.log <"
+                + scenario.file(
+                        "last.log",
+                        "%n$ statefulstack %s%n%s%s(exit code %d after %s)%n"
+                                .formatted(line, result.out(), result.err(), result.exitCode(), interrupter.writes())));
+        return result;
     }
 
     /** Returns the names of the objects whose deletion a plan must list, by UID. */
@@ -212,6 +217,7 @@ final class NodesInstallation implements Installation {
         return answers.computeIfAbsent(question, each -> {
             ControlPlane.Result result = scenario.run(
                     packed.words() + "shell " + stack.name() + " -n " + Namespace.NAME + " -- " + each.command());
+            scenario.file("answer.log", result.out() + result.err());
             return result.exitCode() != 0
                     ? List.of("no answer to " + each.command() + ": " + result.out() + result.err())
                     : Pattern.compile(each.item())

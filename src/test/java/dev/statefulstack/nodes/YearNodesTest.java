@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * One installation of each system lives through a {@link Year}, while an application writes. The packed command of 6c90cb7b installs it,
  * and this build's runs the operations. Each must keep the invariants of sequences, and pass the checks of a {@link Scenario}'s stage.
  *
- * <p>{@code -Dyear.seed=N} selects other operations.
+ * <p>{@code -Dyear.seed=N} selects other operations, and {@code -Dyear.only=REGEX} some of them by name.
  */
 @Tag("release")
 class YearNodesTest {
@@ -79,7 +79,11 @@ class YearNodesTest {
             scenario.keepWriting(application::write, application::read);
 
             Trial trial = Trial.of(new Sequence(List.of(stack.installed()), List.of()), installed -> installation);
-            for (Year.Operation operation : Year.operations(SEED, stack.installed(), stack.credentials(), count)) {
+            assertThat(trial.violations()).as("after the installation").isEmpty();
+            List<Year.Operation> operations = Year.operations(SEED, stack.installed(), stack.credentials(), count).stream()
+                    .filter(operation -> operation.name().matches(System.getProperty("year.only", ".*")))
+                    .toList();
+            for (Year.Operation operation : operations) {
                 if (operation.isInterrupted() || operation.name().matches("stopped|class|replace .*")) {
                     // These hold a member back, or leave the stack without pods.
                     scenario.expecting(".*");
@@ -102,7 +106,7 @@ class YearNodesTest {
                     .as("each interruption has struck")
                     .filteredOn(event ->
                             event instanceof Event.Run run && run.interruption().number() > 0)
-                    .hasSize(count / 3);
+                    .hasSameSizeAs(operations.stream().filter(Year.Operation::isInterrupted).toList());
         }
     }
 }

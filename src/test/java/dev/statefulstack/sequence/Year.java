@@ -86,24 +86,32 @@ public final class Year {
         } else {
             change(subject.setting(name), isInterrupted);
         }
-        boolean startsPods = name.matches("memory|version|class|(replace|restart) .*");
         return new Operation(
-                name,
-                moves.events.stream()
-                        .map(event -> startsPods ? event : withoutSlowPods(event))
-                        .toList());
+                name, moves.events.stream().map(event -> aimed(event, name)).toList());
     }
 
-    /** Slow pods would not interrupt a command that waits for none. */
-    private static Event withoutSlowPods(Event event) {
-        return event instanceof Event.Run run && run.interruption().kind() == Interruption.Kind.SLOW_FROM
-                ? new Event.Run(
-                        run.command(),
-                        new Interruption(
-                                Interruption.Kind.KILLED_AFTER,
-                                run.interruption().number(),
-                                run.interruption().text()))
-                : event;
+    /** Moves an interruption into the middle of its procedure. A year has few, and most writes only update the record. */
+    private static Event aimed(Event event, String name) {
+        if (!(event instanceof Event.Run run) || run.interruption().equals(Interruption.NONE)) {
+            return event;
+        }
+        Interruption.Kind kind = run.interruption().kind();
+        if (kind == Interruption.Kind.SLOW_FROM && !name.matches("memory|version|class|(replace|restart) .*")) {
+            // Slow pods would not interrupt a command that waits for none.
+            kind = Interruption.Kind.KILLED_AFTER;
+        }
+        return new Event.Run(
+                run.command(),
+                switch (name.split(" ", 2)[0]) {
+                    case "class" -> new Interruption(kind, 2, "delete pvc data-");
+                    case "replace" -> new Interruption(kind, 1, "delete pvc data-");
+                    case "size" -> new Interruption(kind, 1, "delete statefulset");
+                    case "restart" -> new Interruption(kind, 2, "delete pod");
+                    case "brokers" -> new Interruption(kind, 1, "--verify");
+                    case "secrets", "switchover", "rebalance" ->
+                        new Interruption(kind, run.interruption().number(), "");
+                    default -> new Interruption(kind, 1, "apply statefulset");
+                });
     }
 
     private void command(Command command, boolean isInterrupted) {
@@ -142,9 +150,8 @@ public final class Year {
         apply(setting, isInterrupted);
     }
 
-    /** The estimates of the writes are high, and each interruption must strike. */
     private void apply(Setting setting, boolean isInterrupted) {
-        moves.run(moves.applyCommand("").approved(), isInterrupted ? 100 : 0, setting.writes() * 2 / 3);
+        moves.run(moves.applyCommand("").approved(), isInterrupted ? 100 : 0, setting.writes());
     }
 
     /** Scales by as few members as possible, because real servers take time and memory. */
