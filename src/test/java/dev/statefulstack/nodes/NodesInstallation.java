@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -30,6 +31,10 @@ final class NodesInstallation implements Installation {
     private static final String KINDS =
             "statefulsets,deployments,cronjobs,jobs,pods,services,configmaps,secrets,pvc,pv";
     private static final Duration SETTLING = Duration.ofMinutes(5);
+
+    /** A command waits until its timeout for these to end. */
+    private static final Set<Interruption.Kind> WAITED_OUT =
+            Set.of(Interruption.Kind.SLOW_FROM, Interruption.Kind.DISCONNECTED_AT, Interruption.Kind.REJECTED_AT);
 
     private final Scenario scenario;
     private final YearStack stack;
@@ -84,7 +89,7 @@ final class NodesInstallation implements Installation {
                     case "status" -> " --timeout 2m -n " + Namespace.NAME;
                     default -> " --yes -n " + Namespace.NAME;
                 }
-                + (interruption.kind() == Interruption.Kind.SLOW_FROM ? " --timeout 2m" : "");
+                + (WAITED_OUT.contains(interruption.kind()) ? " --timeout 2m" : "");
         Map<String, String> before = lasting();
         Interrupter interrupter = new Interrupter(interruption, !command.verb().equals("switchover"));
         ControlPlane.Result result = Applies.withManualSteps(scenario, done -> logged(line + done, interrupter));
