@@ -158,6 +158,8 @@ public final class Year {
     private String nextValue(Declaration stack, Setting setting) {
         return setting.values().stream()
                 .filter(value -> !value.equals(stack.get(setting.name())))
+                // PostgreSQL promises to keep writes only with synchronous replication, which needs three members.
+                .filter(value -> !(subject.name().equals("db") && value.equals("2")))
                 .min(Comparator.comparing((String value) -> setting.equals(scaling())
                         ? 10 * Math.abs(Integer.parseInt(value) - stack.number(setting.name()))
                                 + Integer.parseInt(value)
@@ -169,7 +171,7 @@ public final class Year {
         return subject.settings().get(1);
     }
 
-    /** PostgreSQL and Valkey may have only two members by then. */
+    /** Valkey may have only two members by then. */
     private String replace() {
         return "replace " + subject.name() + "-" + order.nextInt(2);
     }
