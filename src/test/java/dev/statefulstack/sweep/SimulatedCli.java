@@ -54,10 +54,7 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Ap
             case "rebalance" ->
                 new Rebalance(stack(command), command.values("--without"), Map.of()).run(cluster, options, this, out);
             case "replace" -> {
-                LiveStack stack = stack(command);
-                if (stack.member(command.target()).isEmpty()) {
-                    throw new UnusableInputException("no running stack has a pod '" + command.target() + "'");
-                }
+                LiveStack stack = LiveStacks.ownerOf(List.of(stack(command)), command.target());
                 Replace.run(
                         cluster,
                         stack,

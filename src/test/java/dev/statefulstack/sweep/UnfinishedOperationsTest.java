@@ -11,6 +11,8 @@ import dev.statefulstack.internal.ops.daily.Status;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.sequence.Sequence;
+import dev.statefulstack.sequence.Trial;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.time.Instant;
@@ -50,6 +52,20 @@ class UnfinishedOperationsTest {
 
         assertThat(user.finishes(applying(NEW.replicas(4), ZK.cpu("3"))))
                 .containsSubsequence("continues at step", "vacuumdb", "3 -> 4 members", "statefulset/zk", "applied");
+    }
+
+    @Test
+    void replaceTellsAStoppedStackFromAWrongPod() {
+        Sequence sequence = Sequence.parse("""
+                install zk
+                replace zk-7
+                edit zk replicas=4
+                apply --accept-risk sts-even-voters ! KILLED_BEFORE 1 apply statefulset
+                replace zk-0
+                """);
+
+        assertThat(Trial.of(sequence, SimulatedInstallation::new).transcript())
+                .containsSubsequence("no running stack has a pod 'zk-7'", "shop/zk is stopped, so it has no pod 'zk-0'");
     }
 
     @Test

@@ -73,17 +73,7 @@ final class StackInput {
     /** Finds the stack in which NAME is a member's pod. */
     Named ofPod(PrintStream err) throws Problem {
         Found found = find(err, false, LiveStacks::read);
-        List<LiveStack> stacks = found.stacks().stream()
-                .filter(stack -> stack.member(name()).isPresent())
-                .toList();
-        if (stacks.size() != 1) {
-            throw new UnusableInputException((!hasName()
-                            ? "no pod was named"
-                            : (stacks.isEmpty() ? "no running stack has" : "several stacks have") + " a pod '" + name
-                                    + "'")
-                    + "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists");
-        }
-        return new Named(found.cluster(), stacks.get(0));
+        return new Named(found.cluster(), LiveStacks.ownerOf(found.stacks(), hasName() ? name() : ""));
     }
 
     /** Finds the stack that NAME selects, or else all of the manifests, or else all in the namespace. */

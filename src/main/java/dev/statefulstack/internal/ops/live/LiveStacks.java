@@ -58,6 +58,29 @@ public final class LiveStacks {
                 .toList();
     }
 
+    /**
+     * Returns the stack in which the pod is a member.
+     *
+     * @throws UnusableInputException unless there is exactly one
+     */
+    public static LiveStack ownerOf(List<LiveStack> stacks, String pod) {
+        List<LiveStack> owners =
+                stacks.stream().filter(stack -> stack.member(pod).isPresent()).toList();
+        if (owners.size() == 1) {
+            return owners.get(0);
+        }
+        String set = pod.replaceFirst("-[0-9]+$", "");
+        for (LiveStack stack : stacks) {
+            if (owners.isEmpty() && stack.isStopped() && stack.sets().stream().anyMatch(each -> each.name().equals(set))) {
+                throw new UnusableInputException(stack + " is stopped, so it has no pod '" + pod
+                        + "'\n  fix: remove .stopped() and apply, or finish the operation that statefulstack status shows");
+            }
+        }
+        String subject = owners.isEmpty() ? "no running stack has" : "several stacks have";
+        throw new UnusableInputException((pod.isEmpty() ? "no pod was named" : subject + " a pod '" + pod + "'")
+                + "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists");
+    }
+
     private static Map<String, Document> pods(List<Document> objects) {
         Map<String, Document> pods = new HashMap<>();
         objects.stream()
