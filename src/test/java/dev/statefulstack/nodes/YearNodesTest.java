@@ -90,9 +90,11 @@ class YearNodesTest {
                 }
                 scenario.stage(operation.events().toString(), () -> {
                     trial.playAndRecover(operation.events());
-                    assertThat(trial.violations()).as("see apply.log").isEmpty();
+                    // The year goes on while the stack works, so that one long run can find several faults.
+                    trial.violations().forEach((invariant, what) -> scenario.say(invariant + ": " + what));
                 });
             }
+            assertThat(trial.violations()).as("see apply.log").isEmpty();
             // Elasticsearch rejects its users after a start, until its security index has recovered.
             if (!stack.protocol().equals(Protocol.ELASTICSEARCH)) {
                 assertThat(application.refusals)

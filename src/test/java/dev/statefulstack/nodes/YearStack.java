@@ -45,8 +45,11 @@ record YearStack(
                     Protocol.POSTGRESQL,
                     512,
                     List.of("db-login-orders", "db-ca", "db:replication-password"),
+                    // Patroni keeps the slot of the removed fourth member for 30 minutes.
+                    // Source: patroni/global_config.py, member_slots_ttl.
                     new Question(
-                            "psql -XAtc \"SELECT 'member ' || slot_name FROM pg_replication_slots UNION SELECT 'member primary'\"",
+                            "psql -XAtc \"SELECT 'member ' || slot_name FROM pg_replication_slots"
+                                    + " WHERE active OR slot_name <> 'db_3' UNION SELECT 'member primary'\"",
                             "member .*"),
                     List.of(),
                     (db, isRunning) -> StatefulStack.postgresql("db")
