@@ -32,7 +32,9 @@ final class InterruptedRun {
             rm "$call".*
             admin() { KUBECONFIG=$ADMIN_KUBECONFIG kubectl "$@" </dev/null; }
             case $fate in
-              IS_KILLED) kill -KILL "$COMMAND_PID"; exit 1 ;;
+              RUNS_BEFORE_THE_KILL) : >"$CALLS/last" ;;
+              # A renewal of the lock must not cut the last write short.
+              IS_KILLED) [ -e "$CALLS/last" ] || kill -KILL "$COMMAND_PID"; exit 1 ;;
               IS_*) echo "$error" >&2; exit 1 ;;
               RUNS_WITH_SLOW_PODS) if mkdir "$CALLS/slow" 2>/dev/null; then admin cordon -l kubernetes.io/os >/dev/null; fi ;;
             esac
