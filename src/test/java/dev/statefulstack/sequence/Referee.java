@@ -89,6 +89,14 @@ final class Referee {
     /** Runs {@code status}, which must report what is unhealthy or unfinished. */
     Result status(List<Declaration> script) {
         Result result = execute(Command.parse("status"), script, Interruption.NONE);
+        expectNone(
+                Invariant.STATUS_IS_TRUE,
+                "status advises deleting the PVC of",
+                installation.objects("pod").stream()
+                        .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                        .map(pod -> pod.at("/metadata/name").asString())
+                        .filter(pod -> result.output().contains("delete pvc data-" + pod + "\n"))
+                        .toList());
         for (Declaration stack : result.isSuccess() ? script : List.<Declaration>of()) {
             expectNone(
                     Invariant.STATUS_IS_TRUE,

@@ -130,6 +130,9 @@ record Controllers(Store store, Servers servers) {
             ObjectNode pvc =
                     ((ObjectNode) template).deepCopy().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
             pvc.withObject("/metadata").put("name", name(template) + "-" + name);
+            if (workload.at("/spec/selector/matchLabels") instanceof ObjectNode selector) {
+                pvc.withObject("/metadata/labels").setAll(selector);
+            }
             if (!store.objects.containsKey(Store.key(pvc))) {
                 new Volumes(store).provision(pvc);
             }

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.drift;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -81,19 +80,23 @@ final class VolumeDrift {
     }
 
     private static Mismatch leftOver(LiveStack stack, Document claim) {
-        boolean areReady = stack.sets().stream().allMatch(set -> new WorkloadStatus(set.document()).isComplete());
         return new Mismatch(
                 false,
                 "the PVC " + claim.name()
                         + " belongs to no member; a new member of that name would start with its old data",
-                areReady
-                        ? "once you have checked that its data is on "
-                                + Counts.first(
-                                        3,
-                                        stack.members().stream()
-                                                .map(LiveStack.Member::name)
-                                                .toList()) + ": "
-                                + KubectlText.call(claim, "delete", "pvc", claim.name())
-                        : "keep it until all members are ready, because it may have the only copy of some data");
+                advice(stack, claim));
+    }
+
+    /** The other StatefulSets of a stack are no evidence of a copy: they may be Sentinels, controllers or other racks. */
+    private static String advice(LiveStack stack, Document claim) {
+        String ordinal = claim.name().substring(claim.name().lastIndexOf('-'));
+        if (stack.sets().stream().noneMatch(set -> set.claimsOf(set.name() + ordinal).contains(claim.name()))) {
+            return "keep it unless you have removed its StatefulSet on purpose, because it may have the only copy of some"
+                    + " data. An interrupted apply creates the StatefulSet again when you continue it";
+        }
+        return stack.sets().stream().allMatch(set -> new WorkloadStatus(set.document()).isComplete())
+                ? "once you have checked that the remaining members have its data: "
+                        + KubectlText.call(claim, "delete", "pvc", claim.name())
+                : "keep it until all members are ready, because it may have the only copy of some data";
     }
 }

@@ -78,7 +78,8 @@ public final class LiveStacks {
         }
         String subject = owners.isEmpty() ? "no running stack has" : "several stacks have";
         throw new UnusableInputException((pod.isEmpty() ? "no pod was named" : subject + " a pod '" + pod + "'")
-                + "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists");
+                + "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists"
+                + "\n  If an interrupted apply has deleted its StatefulSet, finish that first.");
     }
 
     private static Map<String, Document> pods(List<Document> objects) {

@@ -129,7 +129,7 @@ class DriftTest {
         "data-kafka-1, kafka, fast, ''",
         "data-kafka-1, kafka, standard, statefulstack replace kafka-1 -n shop --delete-data",
         "data-kafka-3, kafka, fast, kubectl -n shop delete pvc data-kafka-3",
-        "data-kafka-broker-100, kafka, standard, kubectl -n shop delete pvc data-kafka-broker-100",
+        "data-kafka-broker-100, kafka, standard, keep it unless you have removed its StatefulSet",
         "data-kafka-old-0, kafka-old, standard, ''",
         "exports, kafka, standard, ''"
     })
