@@ -34,7 +34,8 @@ final class Applies {
 
     private String run(UnaryOperator<String> script) {
         // It may run several rollouts, and has its own timeout for each.
-        Result result = withManualSteps(scenario, done -> scenario.run(script.apply(apply + done), Duration.ofHours(1)));
+        Result result =
+                withManualSteps(scenario, done -> scenario.run(script.apply(apply + done), Duration.ofHours(1)));
         assertThat(result.exitCode()).as(result.out()).isZero();
         return result.out();
     }

@@ -143,7 +143,8 @@ class RebuildNodesTest {
     private void apply(String change) {
         scenario.type("statefulstack run " + scenario.file("shop.jsh", shop.script()) + " >manifests.yaml");
         scenario.stage(change, () -> {
-            var result = scenario.run("statefulstack apply --yes shop.jsh 2>&1 | tee -a apply.log", Duration.ofHours(1));
+            var result =
+                    scenario.run("statefulstack apply --yes shop.jsh 2>&1 | tee -a apply.log", Duration.ofHours(1));
             assertThat(result.exitCode()).as(result.out()).isZero();
         });
     }

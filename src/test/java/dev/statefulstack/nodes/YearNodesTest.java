@@ -80,9 +80,10 @@ class YearNodesTest {
 
             Trial trial = Trial.of(new Sequence(List.of(stack.installed()), List.of()), installed -> installation);
             assertThat(trial.violations()).as("after the installation").isEmpty();
-            List<Year.Operation> operations = Year.operations(SEED, stack.installed(), stack.credentials(), count).stream()
-                    .filter(operation -> operation.name().matches(System.getProperty("year.only", ".*")))
-                    .toList();
+            List<Year.Operation> operations =
+                    Year.operations(SEED, stack.installed(), stack.credentials(), count).stream()
+                            .filter(operation -> operation.name().matches(System.getProperty("year.only", ".*")))
+                            .toList();
             for (Year.Operation operation : operations) {
                 if (operation.isInterrupted() || operation.name().matches("stopped|class|replace .*")) {
                     // These hold a member back, or leave the stack without pods.
@@ -108,7 +109,9 @@ class YearNodesTest {
                     .as("each interruption has struck")
                     .filteredOn(event ->
                             event instanceof Event.Run run && run.interruption().number() > 0)
-                    .hasSameSizeAs(operations.stream().filter(Year.Operation::isInterrupted).toList());
+                    .hasSameSizeAs(operations.stream()
+                            .filter(Year.Operation::isInterrupted)
+                            .toList());
         }
     }
 }

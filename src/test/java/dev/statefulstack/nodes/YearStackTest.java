@@ -27,7 +27,8 @@ class YearStackTest {
                         .map(Event.Edit.class::cast)
                         .distinct())
                 .isNotEmpty()
-                .allSatisfy(edit -> assertThat(stack.yaml(stack.installed().with(edit.setting(), edit.value()), image, true))
+                .allSatisfy(edit -> assertThat(
+                                stack.yaml(stack.installed().with(edit.setting(), edit.value()), image, true))
                         .contains("kind: StatefulSet"));
     }
 }

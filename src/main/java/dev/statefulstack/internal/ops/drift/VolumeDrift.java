@@ -90,7 +90,8 @@ final class VolumeDrift {
     /** The other StatefulSets of a stack are no evidence of a copy: they may be Sentinels, controllers or other racks. */
     private static String advice(LiveStack stack, Document claim) {
         String ordinal = claim.name().substring(claim.name().lastIndexOf('-'));
-        if (stack.sets().stream().noneMatch(set -> set.claimsOf(set.name() + ordinal).contains(claim.name()))) {
+        if (stack.sets().stream()
+                .noneMatch(set -> set.claimsOf(set.name() + ordinal).contains(claim.name()))) {
             return "keep it unless you have removed its StatefulSet on purpose, because it may have the only copy of some"
                     + " data. An interrupted apply creates the StatefulSet again when you continue it";
         }

@@ -71,9 +71,12 @@ public final class LiveStacks {
         }
         String set = pod.replaceFirst("-[0-9]+$", "");
         for (LiveStack stack : stacks) {
-            if (owners.isEmpty() && stack.isStopped() && stack.sets().stream().anyMatch(each -> each.name().equals(set))) {
-                throw new UnusableInputException(stack + " is stopped, so it has no pod '" + pod
-                        + "'\n  fix: remove .stopped() and apply, or finish the operation that statefulstack status shows");
+            if (owners.isEmpty()
+                    && stack.isStopped()
+                    && stack.sets().stream().anyMatch(each -> each.name().equals(set))) {
+                throw new UnusableInputException(
+                        stack + " is stopped, so it has no pod '" + pod
+                                + "'\n  fix: remove .stopped() and apply, or finish the operation that statefulstack status shows");
             }
         }
         String subject = owners.isEmpty() ? "no running stack has" : "several stacks have";
