@@ -13,6 +13,9 @@ record Advice(Script.Version version, Command command) {
     private static final Pattern FLAGS = Pattern.compile(
             "(?:To run it,|When it is done,|that data is gone:) add (--(?:done|accept-risk) [\\w-]+|--[a-z-]+)");
 
+    /** This warning is never the reason for an exit code, so the user reads on. */
+    private static final Pattern LEFT_PVC = Pattern.compile("warning: .* belongs to no member;.*\n  fix: .*");
+
     private static final Pattern BEGUN =
             Pattern.compile("its own manifests|the same manifests|the manifests that began it");
     private static final Pattern FORMER = Pattern.compile(
@@ -26,7 +29,7 @@ record Advice(Script.Version version, Command command) {
      */
     static Optional<Advice> in(String message, Command same, boolean isRepair) {
         // The user deals with one stack at a time.
-        String text = message.replaceFirst("(?s)(fix: .*?)fix: .*", "$1").replaceAll("\\s+", " ");
+        String text = LEFT_PVC.matcher(message).replaceAll("").replaceFirst("(?s)(fix: .*?)fix: .*", "$1").replaceAll("\\s+", " ");
         Command apply = same.verb().equals("apply") ? same : Command.parse("apply");
         Matcher flags = FLAGS.matcher(text);
         Matcher command = COMMAND.matcher(text.substring(Math.max(0, text.indexOf("fix: "))));
