@@ -29,7 +29,10 @@ record Advice(Script.Version version, Command command) {
      */
     static Optional<Advice> in(String message, Command same, boolean isRepair) {
         // The user deals with one stack at a time.
-        String text = LEFT_PVC.matcher(message).replaceAll("").replaceFirst("(?s)(fix: .*?)fix: .*", "$1").replaceAll("\\s+", " ");
+        String text = LEFT_PVC.matcher(message)
+                .replaceAll("")
+                .replaceFirst("(?s)(fix: .*?)fix: .*", "$1")
+                .replaceAll("\\s+", " ");
         Command apply = same.verb().equals("apply") ? same : Command.parse("apply");
         Matcher flags = FLAGS.matcher(text);
         Matcher command = COMMAND.matcher(text.substring(Math.max(0, text.indexOf("fix: "))));
