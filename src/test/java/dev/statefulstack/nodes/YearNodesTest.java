@@ -64,6 +64,10 @@ class YearNodesTest {
 
     private static void live(String name, int count) throws IOException {
         YearStack stack = YearStack.named(name);
+        List<Year.Operation> operations = Year.operations(SEED, stack.installed(), stack.credentials(), count).stream()
+                .filter(operation -> operation.name().matches(System.getProperty("year.only", ".*")))
+                .toList();
+        assertThat(operations).as("the operations that -Dyear.only selects").isNotEmpty();
         PackedCommand older = PackedCommand.of("6c90cb7b");
         try (BackupRun backups =
                 new BackupRun(stack.scripts().get(1), stack.scripts().get(0))) {
@@ -80,10 +84,6 @@ class YearNodesTest {
 
             Trial trial = Trial.of(new Sequence(List.of(stack.installed()), List.of()), installed -> installation);
             assertThat(trial.violations()).as("after the installation").isEmpty();
-            List<Year.Operation> operations =
-                    Year.operations(SEED, stack.installed(), stack.credentials(), count).stream()
-                            .filter(operation -> operation.name().matches(System.getProperty("year.only", ".*")))
-                            .toList();
             for (Year.Operation operation : operations) {
                 if (operation.isInterrupted() || operation.name().matches("stopped|class|replace .*")) {
                     // These hold a member back, or leave the stack without pods.
