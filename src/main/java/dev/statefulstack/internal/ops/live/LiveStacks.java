@@ -69,20 +69,23 @@ public final class LiveStacks {
         if (owners.size() == 1) {
             return owners.get(0);
         }
-        String set = pod.replaceFirst("-[0-9]+$", "");
-        for (LiveStack stack : stacks) {
-            if (owners.isEmpty()
-                    && stack.isStopped()
-                    && stack.sets().stream().anyMatch(each -> each.name().equals(set))) {
-                throw new UnusableInputException(
-                        stack + " is stopped, so it has no pod '" + pod
-                                + "'\n  fix: remove .stopped() and apply, or finish the operation that statefulstack status shows");
-            }
+        String fix = "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists";
+        if (pod.isEmpty() || !owners.isEmpty()) {
+            throw new UnusableInputException(
+                    (pod.isEmpty() ? "no pod was named" : "several stacks have a pod '" + pod + "'") + fix);
         }
-        String subject = owners.isEmpty() ? "no running stack has" : "several stacks have";
-        throw new UnusableInputException((pod.isEmpty() ? "no pod was named" : subject + " a pod '" + pod + "'")
-                + "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists"
-                + "\n  If an interrupted apply has deleted its StatefulSet, finish that first.");
+        String set = pod.replaceFirst("-[0-9]+$", "");
+        Optional<LiveStack> withSet = stacks.stream()
+                .filter(stack ->
+                        stack.sets().stream().anyMatch(each -> each.name().equals(set)))
+                .findFirst();
+        if (withSet.isPresent() && withSet.get().isStopped()) {
+            throw new UnusableInputException(withSet.get() + " is stopped, so it has no pod '" + pod + "'\n"
+                    + "  fix: remove .stopped() and apply, or finish the operation that statefulstack status shows");
+        }
+        boolean lacksSet = withSet.isEmpty() && !set.equals(pod);
+        throw new UnusableInputException("no running stack has a pod '" + pod + "'" + fix
+                + (lacksSet ? "\n  If an interrupted apply has deleted its StatefulSet, finish that first." : ""));
     }
 
     private static Map<String, Document> pods(List<Document> objects) {
