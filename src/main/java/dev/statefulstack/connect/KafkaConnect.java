@@ -20,6 +20,7 @@ public final class KafkaConnect {
     private static final String NO_IMAGE = "no image of its own";
 
     public static final SystemSpec SPEC = SystemSpec.of(Kafka.CONNECT, NO_IMAGE)
+            .titles("Kafka Connect")
             .administration(new ConnectAdministration())
             .healthChecks(
                     (set, pod) -> isWorker(set) ? List.of(ConnectHealth.WORKER, ConnectHealth.CONNECTORS) : List.of())

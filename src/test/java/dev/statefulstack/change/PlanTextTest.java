@@ -45,6 +45,16 @@ class PlanTextTest {
     }
 
     @Test
+    void workersAreNotNamedAfterTheirImage() {
+        var kafka = StatefulStack.kafka("kafka").namespace("shop");
+        var connect = StatefulStack.kafkaConnect("connect").namespace("shop").uses(kafka);
+        String shop = Environment.only(kafka, connect).yaml();
+
+        assertThat(new PlanText(between("", shop), false).forPlan(""))
+                .contains("+ kafka    Kafka 4.", "+ connect  Kafka Connect 4.");
+    }
+
+    @Test
     void theFirstPlanOfAShopFitsOnAScreen() {
         var kafka = StatefulStack.kafka("kafka").namespace("shop").image("apache/kafka:4.4.0");
         var cache = StatefulStack.valkey("cache").namespace("shop").image("valkey/valkey:9.1.2");

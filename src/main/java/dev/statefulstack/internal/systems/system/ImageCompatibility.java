@@ -20,6 +20,7 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +47,8 @@ public final class ImageCompatibility implements SystemComparison {
     @Override
     public @Nullable Product product(Workload workload) {
         return systems.stream()
+                // A stack's own system comes first, because Kafka Connect has Kafka's image.
+                .sorted(Comparator.comparing(system -> !system.isStackMember(workload)))
                 .map(system -> system.product(workload))
                 .filter(Objects::nonNull)
                 .findFirst()

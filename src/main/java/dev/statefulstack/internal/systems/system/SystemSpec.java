@@ -843,7 +843,7 @@ public final class SystemSpec implements ServerFacts {
         return declared == null
                 ? null
                 : titles.stream()
-                        .filter(name::equalsIgnoreCase)
+                        .filter(name.replace('-', ' ')::equalsIgnoreCase)
                         .findFirst()
                         .map(title -> new Product(title, declared.text(), declared.text()))
                         .orElse(null);
