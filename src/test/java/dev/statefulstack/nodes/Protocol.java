@@ -30,6 +30,11 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
     /** The test client in ZooKeeper's image. Its arguments are JVM options. */
     static final String ZOOKEEPER_CLIENT = "/opt/test/client";
 
+    /** Returns a protocol in which an error with this text is downtime, although it looks like a refusal. */
+    Protocol withoutRefusal(String text) {
+        return new Protocol(image, "(?s)^(?!.*" + Pattern.quote(text) + ").*(" + refusal + ")", connect);
+    }
+
     /** Starts a program in the application's pod. */
     interface Starter {
         Client start(List<String> program);
