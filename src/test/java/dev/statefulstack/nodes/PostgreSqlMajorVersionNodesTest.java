@@ -79,6 +79,6 @@ class PostgreSqlMajorVersionNodesTest {
                 () -> assertThat(scenario.run("statefulstack doctor -n production | tee -a doctor.log")
                                 .out())
                         .containsPattern("cause: .*" + pod + ".*" + CAUSE)
-                        .contains("Roll back to the old tag"));
+                        .contains("roll back to the old tag"));
     }
 }
