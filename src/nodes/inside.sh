@@ -34,6 +34,8 @@ else
 fi
 mount -t tmpfs -o mode=755 run /run
 mkdir -p /run/netns /run/lock
+# Otherwise "ip netns add" makes it a mount point, which hides the mounts of running pods. containerd could then never remove them.
+mount --bind /run/netns /run/netns
 # Places that kubelets and network plugins write to whatever they are told.
 for place in /var/lib/kubelet /var/lib/cni /var/log/containers; do
   if [ ! -d "$place" ]; then
