@@ -15,6 +15,13 @@ final class Failures {
     /** The commands that {@code doctor} prints to rebuild a cluster. */
     private static final Pattern RECOVERY = Pattern.compile("(?m)^ *recover:.*\\n((?:    .*\\n)+)");
 
+    /**
+     * The advice if only one of two empty etcd members has joined. One does if its peers do not answer within a second.
+     * Source: etcd server/etcdserver/cluster_util.go, isMemberBootstrapped.
+     */
+    private static final Pattern REPLACEMENT =
+            Pattern.compile("has already been bootstrapped\\n *why: .* (statefulstack replace .* --delete-data)");
+
     /** RabbitMQ and Elasticsearch block writes before one fails. A memory-mapped file that cannot grow faults. */
     private static final Pattern OUT_OF_SPACE =
             Pattern.compile("(?i)no space left|disk resource limit alarm|flood.stage|unsafe memory access");
@@ -128,6 +135,11 @@ final class Failures {
                                 .contains(survivor);
                         scenario.saveState(state);
                         return recovery.group(1).replaceAll("(?m)^    ", "");
+                    }
+                    Matcher replacement = REPLACEMENT.matcher(doctor.out());
+                    if (replacement.find()) {
+                        return NamespaceAdmin.allowMovingData(Namespace.NAME) + replacement.group(1)
+                                + " --yes\nstatefulstack apply --yes manifests.yaml";
                     }
                     assertThat(doctor.exitCode()).as(doctor.out()).isZero();
                     assertThat(scenario.acknowledged()).isGreaterThan(before);
