@@ -4,6 +4,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Quantities;
@@ -66,7 +67,11 @@ final class StorageChange {
                 .stream()
                 .filter(other -> versions.administration(other) != null)
                 .toList();
-        return Objects.requireNonNull(versions.administration(after)).rebuild().obstacle(after, sets);
+        return rebuild(after, versions).obstacle(after, sets);
+    }
+
+    private static Rebuild rebuild(Workload set, Versions versions) {
+        return Objects.requireNonNull(versions.administration(set)).rebuild();
     }
 
     static void check(ChangedObject subject, StatefulSetPair set, List<SystemComparison> systems) {
@@ -89,7 +94,7 @@ final class StorageChange {
                     "the data cannot move, because " + obstacle,
                     (after.replicas() == 0
                                     ? "start the stack first"
-                                    : after.replicas() < 3 ? "add members first" : "apply that first")
+                                    : rebuild(after, subject.versions()).remedy(after))
                             + ". Or add a stack with a new name and the new storage, " + relocation.copy()
                             + ", and then remove this one");
             return;

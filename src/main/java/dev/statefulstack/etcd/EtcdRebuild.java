@@ -14,11 +14,17 @@ final class EtcdRebuild implements Rebuild {
 
     @Override
     public String obstacle(Workload set, List<Workload> sets) {
-        return set.replicas() < 3
-                        || Etcd.setting(Server.first(set), "--initial-cluster-state")
-                                .equals("existing")
+        return preparation(set).isEmpty()
                 ? Rebuild.withoutQuorum(set.replicas())
                 : "an empty member joins only after you have applied the stack with .bootstrapped()";
+    }
+
+    @Override
+    public String preparation(Workload set) {
+        String state = Etcd.setting(Server.first(set), "--initial-cluster-state");
+        return set.replicas() < 3 || state.equals("existing")
+                ? ""
+                : "add .bootstrapped() and apply, with --repair if a member is down";
     }
 
     /** The image has no du. */

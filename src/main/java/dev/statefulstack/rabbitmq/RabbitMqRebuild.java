@@ -14,11 +14,16 @@ final class RabbitMqRebuild implements Rebuild {
 
     @Override
     public String obstacle(Workload set, List<Workload> sets) {
+        return preparation(set).isEmpty()
+                ? Rebuild.withoutQuorum(set.replicas())
+                : "RabbitMQ " + RabbitMq.SPEC.version(set)
+                        + " cannot report whether a queue's replicas have caught up, which needs 3.13 or later";
+    }
+
+    @Override
+    public String preparation(Workload set) {
         Version version = RabbitMq.SPEC.version(set);
-        return version != null && !version.isAtLeast(REPORTS_REPLICAS)
-                ? "RabbitMQ " + version
-                        + " cannot report whether a queue's replicas have caught up, which needs 3.13 or later"
-                : Rebuild.withoutQuorum(set.replicas());
+        return version == null || version.isAtLeast(REPORTS_REPLICAS) ? "" : "upgrade RabbitMQ to 3.13";
     }
 
     @Override

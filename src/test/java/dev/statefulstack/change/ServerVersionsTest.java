@@ -284,5 +284,6 @@ class ServerVersionsTest {
         assertThat(change.steps().stream().anyMatch(step -> step.key().equals("move-volumes:db")))
                 .isEqualTo(moves);
         assertThat(change.text().contains("needs 3.13 or later")).isEqualTo(!moves);
+        assertThat(change.text().contains("fix: first upgrade RabbitMQ")).isEqualTo(!moves);
     }
 }

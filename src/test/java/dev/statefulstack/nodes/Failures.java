@@ -19,8 +19,7 @@ final class Failures {
      * The advice if only one of two empty etcd members has joined. One does if its peers do not answer within a second.
      * Source: etcd server/etcdserver/cluster_util.go, isMemberBootstrapped.
      */
-    private static final Pattern REPLACEMENT =
-            Pattern.compile("has already been bootstrapped\\n *why: .* (statefulstack replace .* --delete-data)");
+    private static final String ONE_HAS_JOINED = "Before that, add .bootstrapped() and apply, with --repair";
 
     /** RabbitMQ and Elasticsearch block writes before one fails. A memory-mapped file that cannot grow faults. */
     private static final Pattern OUT_OF_SPACE =
@@ -136,10 +135,9 @@ final class Failures {
                         scenario.saveState(state);
                         return recovery.group(1).replaceAll("(?m)^    ", "");
                     }
-                    Matcher replacement = REPLACEMENT.matcher(doctor.out());
-                    if (replacement.find()) {
-                        return NamespaceAdmin.allowMovingData(Namespace.NAME) + replacement.group(1)
-                                + " --yes\nstatefulstack apply --yes manifests.yaml";
+                    if (doctor.out().contains(ONE_HAS_JOINED)) {
+                        // A leader that was elected after the loss accepts the other member without a replacement.
+                        return "statefulstack apply --yes --repair manifests.yaml";
                     }
                     assertThat(doctor.exitCode()).as(doctor.out()).isZero();
                     assertThat(scenario.acknowledged()).isGreaterThan(before);

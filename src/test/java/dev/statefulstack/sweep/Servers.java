@@ -37,7 +37,8 @@ final class Servers {
             null,
             set -> "",
             set -> List.of(),
-            set -> true));
+            set -> true,
+            set -> ""));
 
     private static final String END_OF_PROGRAM = "statefulstack-exit-code";
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");

@@ -65,8 +65,7 @@ class UnfinishedOperationsTest {
                 """);
 
         assertThat(Trial.of(sequence, SimulatedInstallation::new).transcript())
-                .containsSubsequence(
-                        "no running stack has a pod 'zk-7'", "shop/zk is stopped, so it has no pod 'zk-0'")
+                .containsSubsequence("no running stack has a pod 'zk-7'", "shop/zk is stopped, so it has no pod 'zk-0'")
                 .doesNotContain("has deleted its StatefulSet");
     }
 

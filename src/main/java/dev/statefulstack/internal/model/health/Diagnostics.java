@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param onceRunning what to change in such a StatefulSet after its cluster has bootstrapped; empty for nothing
  * @param clientServices the names of the client Services that a stack generates with such a StatefulSet
  * @param isReplaceable whether {@code replace} works on such a StatefulSet
+ * @param beforeReplace its {@link Rebuild#preparation}
  */
 @Internal
 public record Diagnostics(
@@ -29,4 +30,5 @@ public record Diagnostics(
         @Nullable Recovery recovery,
         Function<Workload, String> onceRunning,
         Function<Workload, List<String>> clientServices,
-        Predicate<Workload> isReplaceable) {}
+        Predicate<Workload> isReplaceable,
+        Function<Workload, String> beforeReplace) {}

@@ -61,6 +61,16 @@ public interface Rebuild {
         return withoutCopy(set.replicas());
     }
 
+    /** Returns what the user must apply before a member can be rebuilt, apart from more members; empty for nothing. */
+    default String preparation(Workload set) {
+        return "";
+    }
+
+    /** Returns what removes the {@link #obstacle}. */
+    default String remedy(Workload set) {
+        return preparation(set).isEmpty() ? "add members first" : "first " + preparation(set);
+    }
+
     /** Returns the size of the data on one of the member's volumes, in bytes. */
     default long usedBytes(Scene scene, String path) {
         // du prints the total, but fails, if it cannot enter lost+found or if a file disappears.

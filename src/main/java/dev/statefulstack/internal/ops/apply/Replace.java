@@ -119,8 +119,7 @@ public final class Replace {
         if (!obstacle.isEmpty()) {
             throw RunningStack.refusal(
                     obstacle,
-                    (set.replicas() < 3 ? "add members" : "apply that")
-                            + " first, or restore a backup into a new stack with .restoredFrom");
+                    system.rebuild().remedy(set) + ". Or restore a backup into a new stack with .restoredFrom");
         }
     }
 }

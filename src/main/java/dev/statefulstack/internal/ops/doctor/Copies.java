@@ -106,7 +106,10 @@ final class Copies {
                 && survivors.isEmpty()
                 && advice.destructive().contains("PVC");
         return (isReplaced
-                        ? new Advice(advice.text(), "As {copy} has the data, you can rebuild it with " + command)
+                        ? new Advice(
+                                advice.text(),
+                                "As {copy} has the data, you can rebuild it with " + command
+                                        + members.beforeReplacement())
                         : advice)
                 .print(pod.name(), copy);
     }

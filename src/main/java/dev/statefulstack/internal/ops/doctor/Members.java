@@ -74,4 +74,15 @@ record Members(
                 ? KubectlText.statefulstack(set().namespace(), "replace", pod) + " --delete-data"
                 : "";
     }
+
+    /** Returns a sentence to append to advice with the {@link #replacement}, if that command would refuse now; otherwise empty. */
+    String beforeReplacement() {
+        return systems().stream()
+                .filter(system -> system.isReplaceable().test(set()))
+                .map(system -> system.beforeReplace().apply(set()))
+                .filter(step -> !step.isEmpty())
+                .map(step -> ". Before that, " + step)
+                .findFirst()
+                .orElse("");
+    }
 }

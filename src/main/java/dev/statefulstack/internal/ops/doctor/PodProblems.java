@@ -158,15 +158,16 @@ final class PodProblems {
 
     /** Returns a sentence for a member whose peers are ready; otherwise an empty string. */
     private String ifLost(String separator) {
-        String command = members == null
-                        || members.pods().stream().filter(Pod::isReady).count()
-                                < Math.max(1, members.set().replicas() - 1)
-                ? ""
-                : members.replacement(pod.name());
+        if (members == null
+                || members.pods().stream().filter(Pod::isReady).count()
+                        < Math.max(1, members.set().replicas() - 1)) {
+            return "";
+        }
+        String command = members.replacement(pod.name());
         return command.isEmpty()
                 ? ""
                 : separator + "If the disk is lost for good, " + command
-                        + " checks that the other members have its data, and rebuilds it";
+                        + " checks that the other members have its data, and rebuilds it" + members.beforeReplacement();
     }
 
     /** The first PersistentVolume bound to its PVCs; empty if none is known. */

@@ -555,7 +555,8 @@ public final class SystemSpec implements ServerFacts {
                 recovery,
                 onceRunning,
                 this::clientServicesOf,
-                this::isReplaceable);
+                this::isReplaceable,
+                set -> administration == null ? "" : administration.rebuild().preparation(set));
     }
 
     /** A custom stack may run the same image, under its own name. */

@@ -12,20 +12,21 @@ import org.junit.jupiter.api.Test;
 class ReplaceAdviceTest {
     private static final String REPLACE = "statefulstack replace db-2 -n production --delete-data";
 
-    private static SavedState state(String system, String... more) {
+    private static SavedState state(String system, String container, String... more) {
         String set = States.SET
-                .replace("x:1", "zookeeper:3.9.4")
+                .replace("image: \"x:1\"", container)
                 .replace(
                         "production}",
                         "production, labels: {app.kubernetes.io/managed-by: statefulstack, app.kubernetes.io/name: "
                                 + system + "}}")
-                .replace("status: {}", "  volumeClaimTemplates: [{metadata: {name: data}}]\nstatus: {}");
+                .replace(
+                        "status: {}", "  volumeClaimTemplates: [{metadata: {name: data}}]\nstatus: {readyReplicas: 2}");
         return SavedState.of(set, States.ready(0), States.ready(1), String.join("", more))
                 .readAt(States.at("10:00:00"));
     }
 
     private static String ofCorruptMember(String system) {
-        return state(system, States.crashing(2))
+        return state(system, "image: 'zookeeper:3.9.4'", States.crashing(2))
                 .log("db-2", "No snapshot found, but there are log entries. Something is broken!\n")
                 .diagnosis();
     }
@@ -33,6 +34,23 @@ class ReplaceAdviceTest {
     @Test
     void aCorruptMemberOfAStackIsReplaced() {
         assertThat(ofCorruptMember("zookeeper")).contains(REPLACE);
+    }
+
+    private static String ofEmptyEtcdMember(String clusterState, String log) {
+        String container =
+                "image: 'etcd:v3.6.17', args: [--listen-client-urls=x, --initial-cluster-state=" + clusterState + "]";
+        return state("etcd", container, States.crashing(2)).log("db-2", log).diagnosis();
+    }
+
+    @Test
+    void theAdviceHasTheStepWithoutWhichReplaceRefuses() {
+        assertThat(ofEmptyEtcdMember("new", "member 9b35 has already been bootstrapped\n"))
+                .contains(REPLACE + ". Before that, add .bootstrapped() and apply, with --repair");
+        assertThat(
+                        ofEmptyEtcdMember(
+                                "existing",
+                                "tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?\n"))
+                .contains(REPLACE + "\n");
     }
 
     @Test
