@@ -145,8 +145,9 @@ class EtcdNodesTest {
             // The operator's own etcdctl is that of the image.
             scenario.type("cp /proc/$(pgrep -of '^/usr/local/bin/etcd ')/exe etcdctl; PATH=$PWD:$PATH\n"
                     + Pages.block("etcd", "snapshot save") + "grep -q etcd-2.etcd-headless etcd.db");
-            scenario.update(
-                    "back to 3.5", FOUNDED.image("quay.io/coreos/etcd:v3.5.32").yaml());
+            String older = FOUNDED.image("quay.io/coreos/etcd:v3.5.32").yaml();
+            scenario.file("manifests.yaml", older);
+            scenario.stage("back to 3.5", new Applies(scenario, "--accept-risk image-goes-back")::run);
             assertThat(scenario.type(ETCDCTL + "endpoint status --cluster").lines())
                     .hasSize(3)
                     .allMatch(line -> line.contains(", 3.5."));
