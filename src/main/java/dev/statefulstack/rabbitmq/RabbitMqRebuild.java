@@ -14,16 +14,23 @@ final class RabbitMqRebuild implements Rebuild {
 
     @Override
     public String obstacle(Workload set, List<Workload> sets) {
-        return preparation(set).isEmpty()
+        return reportsReplicas(set)
                 ? Rebuild.withoutQuorum(set.replicas())
                 : "RabbitMQ " + RabbitMq.SPEC.version(set)
                         + " cannot report whether a queue's replicas have caught up, which needs 3.13 or later";
     }
 
+    /** The upgrade is no {@link #preparation}, which {@code doctor} would advise while a member is down. */
     @Override
-    public String preparation(Workload set) {
+    public String remedy(Workload set) {
+        return reportsReplicas(set)
+                ? Rebuild.super.remedy(set)
+                : "first upgrade RabbitMQ to 3.13, while all members are healthy";
+    }
+
+    private static boolean reportsReplicas(Workload set) {
         Version version = RabbitMq.SPEC.version(set);
-        return version == null || version.isAtLeast(REPORTS_REPLICAS) ? "" : "upgrade RabbitMQ to 3.13";
+        return version == null || version.isAtLeast(REPORTS_REPLICAS);
     }
 
     @Override

@@ -61,7 +61,7 @@ public interface Rebuild {
         return withoutCopy(set.replicas());
     }
 
-    /** Returns what the user must apply before a member can be rebuilt, apart from more members; empty for nothing. */
+    /** Returns what the user must apply before a rebuild, and can apply while the member is down; empty for nothing. */
     default String preparation(Workload set) {
         return "";
     }
