@@ -307,7 +307,8 @@ class PostgreSqlNodesTest {
             scenario.cannotAnswer("etcd.*-- (hostname|getent) ");
             PostgreSqlMembers members = PostgreSqlMembers.start(
                     scenario, etcd.yaml() + "---\n" + SMALL.replicas(2).yaml(), stack.clientView());
-            scenario.update("the lock moves", etcd.yaml() + "---\n" + stack.yaml());
+            scenario.file("manifests.yaml", etcd.yaml() + "---\n" + stack.yaml());
+            scenario.stage("the lock moves", new Applies(scenario, "--accept-risk service-deleted")::run);
             scenario.mayLoseWrites().deleteByForce(members.primary());
             scenario.stage("the etcd is away for a minute", () -> scenario.type("""
         kubectl -n production scale statefulset/etcd --replicas=0
