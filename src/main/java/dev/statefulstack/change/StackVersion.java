@@ -117,15 +117,20 @@ final class StackVersion {
         if (!BackupJobs.cronJobs(documents, BackupPaths.BACKUP).isEmpty()) {
             features.add("backups");
         }
-        if (members.stream()
-                .anyMatch(
-                        member -> Nodes.named(member.initContainers(), BackupPaths.RESTORE) != null && isGenerated())) {
+        if (isGenerated() && restores()) {
             features.add("restore from a backup");
         }
         if (documents.stream().anyMatch(document -> document.kind().matches("(Service|Pod)Monitor"))) {
             features.add("monitoring");
         }
         return features;
+    }
+
+    /** Some systems restore before a server starts, and others in a Job. */
+    private boolean restores() {
+        return Workload.in(documents).stream()
+                .anyMatch(each -> Nodes.named(each.initContainers(), BackupPaths.RESTORE) != null
+                        || BackupJobs.purpose(each).equals(BackupPaths.RESTORE));
     }
 
     /** The address for clients outside the cluster; empty for none. */

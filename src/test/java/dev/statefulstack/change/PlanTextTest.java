@@ -55,6 +55,16 @@ class PlanTextTest {
     }
 
     @Test
+    void aRestoreIsNamedWhereverItRuns() {
+        var source = STORE.of("shop", "old").at("2026-12-26T07:44:13Z");
+        var mq = StatefulStack.rabbitmq("mq").namespace("shop").secure().definitionsRestoredFrom(source);
+        var search = StatefulStack.elasticsearch("search").namespace("shop").secure().restoredFrom(source);
+
+        assertThat(List.of(DB.restoredFrom(source).yaml(), mq.yaml(), search.yaml()))
+                .allSatisfy(yaml -> assertThat(plan(between("", yaml))).contains("restore from a backup"));
+    }
+
+    @Test
     void theFirstPlanOfAShopFitsOnAScreen() {
         var kafka = StatefulStack.kafka("kafka").namespace("shop").image("apache/kafka:4.4.0");
         var cache = StatefulStack.valkey("cache").namespace("shop").image("valkey/valkey:9.1.2");
