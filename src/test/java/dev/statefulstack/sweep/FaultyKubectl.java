@@ -57,9 +57,6 @@ final class FaultyKubectl implements Kube {
         if (isKilled) {
             throw new Killed();
         }
-        if (arguments.contains("patch") && isBackgroundRenewal()) {
-            return cluster.run(timeout, input, arguments);
-        }
         String text = VARYING.matcher(String.join(" ", arguments)).replaceAll("");
         Arguments parsed = new Arguments(arguments);
         Call call = new Call(
@@ -111,13 +108,6 @@ final class FaultyKubectl implements Kube {
                         && injection.fault().matters(call)
                 : call.text().equals(injection.call().text())
                         && call.number() == injection.call().number();
-    }
-
-    /** Whether the lock's timer makes this call. It follows the wall clock, so only a slow run has such calls. */
-    private static boolean isBackgroundRenewal() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".Lock")
-                        && frame.getMethodName().equals("renew")));
     }
 
     private static String site() {

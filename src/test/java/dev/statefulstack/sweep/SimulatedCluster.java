@@ -65,6 +65,12 @@ final class SimulatedCluster implements Kube, Timer {
         controllers.tick();
     }
 
+    /** Runs nothing in the background, so that a slow machine makes the same calls as a fast one. */
+    @Override
+    public Runnable every(Duration period, Runnable task) {
+        return () -> {};
+    }
+
     @Override
     public synchronized Result run(Duration timeout, String input, List<String> words) {
         Arguments call = new Arguments(words);

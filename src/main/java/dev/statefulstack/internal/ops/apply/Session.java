@@ -13,9 +13,6 @@ import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** What a command needs while it changes a cluster: the lock, the progress log, waits, the health gate, and a diagnosis if it fails. */
@@ -49,7 +46,6 @@ final class Session {
     }
 
     /** Runs the work while it holds the locks of these stacks. */
-    @SuppressWarnings("FutureReturnValueIgnored") // neither task throws, and Lock.check reports a failed renewal
     void locked(Collection<StackName> stacks, Runnable work) {
         Thread onInterrupt = new Thread(() -> {
             isInterrupted = true;
@@ -58,11 +54,12 @@ final class Session {
             reminder.run();
         });
         Runtime.getRuntime().addShutdownHook(onInterrupt);
-        ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor();
+        Runnable stopRenewals = cluster.timer().every(Lock.RENEWAL, () -> {
+            // Lock.check reports a failed renewal.
+            lock.renew();
+            log.heartbeat();
+        });
         try (lock) {
-            long period = Lock.RENEWAL.toSeconds();
-            background.scheduleWithFixedDelay(lock::renew, period, period, TimeUnit.SECONDS);
-            background.scheduleWithFixedDelay(log::heartbeat, period, period, TimeUnit.SECONDS);
             hold(stacks);
             work.run();
         } catch (Lock.BusyException busy) {
@@ -75,7 +72,7 @@ final class Session {
             }
             throw e;
         } finally {
-            background.shutdownNow();
+            stopRenewals.run();
             removeHook(onInterrupt);
         }
     }

@@ -2,6 +2,9 @@ package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.annotation.Internal;
 import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** A monotonic clock, which tests replace. */
 @Internal
@@ -27,6 +30,14 @@ public interface Timer {
     Duration now();
 
     void sleep(Duration duration);
+
+    /** Repeats a task in the background, and returns what stops it. The task must not throw. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task has no result
+    default Runnable every(Duration period, Runnable task) {
+        ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor();
+        background.scheduleWithFixedDelay(task, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+        return background::shutdownNow;
+    }
 
     default boolean hasPassed(Duration duration, Duration since) {
         return now().minus(since).compareTo(duration) >= 0;
