@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The start script of an empty node replaces its predecessor in the ring. It streams each range from one replica, which may have missed
@@ -20,7 +21,7 @@ final class CassandraRebuild implements Rebuild {
     private static final Pattern FACTOR = Pattern.compile("([^ ,=]+)=(\\d{1,9})");
 
     @Override
-    public String obstacle(Workload set, List<Workload> sets) {
+    public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         return Rebuild.withoutCopy(Rebuild.count(sets, each -> true));
     }
 

@@ -34,7 +34,7 @@ final class StorageChange {
 
     /** Whether the steps give the members new PVCs, so that the old ones need not grow. */
     static boolean moves(StatefulSetPair set, Versions versions) {
-        return isWanted(set, versions) && obstacle(set, versions).isEmpty();
+        return isWanted(set, versions) && obstacle(set, versions) == null;
     }
 
     /** A takeover is meant to keep the chart's volumes. */
@@ -57,21 +57,17 @@ final class StorageChange {
                 && (is.compareTo(was) < 0 || !Claims.storageClass(old).equals(Claims.storageClass(now)));
     }
 
-    private static String obstacle(StatefulSetPair set, Versions versions) {
+    private static Rebuild.@Nullable Obstacle obstacle(StatefulSetPair set, Versions versions) {
         Workload after = set.after();
         if (after.replicas() == 0) {
-            return "a stopped stack cannot copy its data";
+            return new Rebuild.Obstacle("a stopped stack cannot copy its data", "start the stack", true);
         }
         List<Workload> sets = Workload.statefulSetsIn(
                         versions.after().ofStack(after.document().stackId()))
                 .stream()
                 .filter(other -> versions.administration(other) != null)
                 .toList();
-        return rebuild(after, versions).obstacle(after, sets);
-    }
-
-    private static Rebuild rebuild(Workload set, Versions versions) {
-        return Objects.requireNonNull(versions.administration(set)).rebuild();
+        return Objects.requireNonNull(versions.administration(after)).rebuild().obstacle(after, sets);
     }
 
     static void check(ChangedObject subject, StatefulSetPair set, List<SystemComparison> systems) {
@@ -80,8 +76,8 @@ final class StorageChange {
         }
         Workload after = set.after();
         Spot spot = set.pair().spot("spec", "volumeClaimTemplates");
-        String obstacle = obstacle(set, subject.versions());
-        if (!obstacle.isEmpty()) {
+        Rebuild.Obstacle obstacle = obstacle(set, subject.versions());
+        if (obstacle != null) {
             Relocation relocation = systems.stream()
                     .filter(system -> system.owns(after))
                     .map(system -> system.relocation(set.before()))
@@ -91,12 +87,9 @@ final class StorageChange {
                     Effect.AT_RISK,
                     STAYS,
                     spot,
-                    "the data cannot move, because " + obstacle,
-                    (after.replicas() == 0
-                                    ? "start the stack first"
-                                    : rebuild(after, subject.versions()).remedy(after))
-                            + ". Or add a stack with a new name and the new storage, " + relocation.copy()
-                            + ", and then remove this one");
+                    "the data cannot move, because " + obstacle.reason(),
+                    "first " + obstacle.fix() + ". Or add a stack with a new name and the new storage, "
+                            + relocation.copy() + ", and then remove this one");
             return;
         }
         List<String> claims = after.pods().stream()

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** An empty node joins under a new ID, and the master allocates the missing shard copies again. */
 final class ElasticsearchRebuild implements Rebuild {
@@ -17,7 +18,7 @@ final class ElasticsearchRebuild implements Rebuild {
     private record Copy(String index, String shard, String state, String node) {}
 
     @Override
-    public String obstacle(Workload set, List<Workload> sets) {
+    public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         Server server = ElasticsearchAdministration.server(set);
         int masters = Rebuild.count(
                 sets, each -> ElasticsearchAdministration.server(each).isMasterEligible());
@@ -27,7 +28,7 @@ final class ElasticsearchRebuild implements Rebuild {
         return server.isData()
                 ? Rebuild.withoutCopy(Rebuild.count(
                         sets, each -> ElasticsearchAdministration.server(each).isData()))
-                : "";
+                : null;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** etcd rejects an empty member under its former ID, so the member is removed and added again while it has no pod. */
 final class EtcdRebuild implements Rebuild {
@@ -13,18 +14,14 @@ final class EtcdRebuild implements Rebuild {
     private static final String SIZE = "\"dbSize\":(\\d{1,18}),";
 
     @Override
-    public String obstacle(Workload set, List<Workload> sets) {
-        return preparation(set).isEmpty()
-                ? Rebuild.withoutQuorum(set.replicas())
-                : "an empty member joins only after you have applied the stack with .bootstrapped()";
-    }
-
-    @Override
-    public String preparation(Workload set) {
+    public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         String state = Etcd.setting(Server.first(set), "--initial-cluster-state");
         return set.replicas() < 3 || state.equals("existing")
-                ? ""
-                : "add .bootstrapped() and apply, with --repair if a member is down";
+                ? Rebuild.withoutQuorum(set.replicas())
+                : new Obstacle(
+                        "an empty member joins only after you have applied the stack with .bootstrapped()",
+                        "add .bootstrapped() and apply, with --repair if a member is down",
+                        true);
     }
 
     /** The image has no du. */

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An empty broker keeps its id, and copies its partitions from their leaders. */
 final class KafkaRebuild implements Rebuild {
@@ -18,7 +19,7 @@ final class KafkaRebuild implements Rebuild {
     }
 
     @Override
-    public String obstacle(Workload set, List<Workload> sets) {
+    public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         return isHeld(set)
                 ? Rebuild.withoutQuorum(set.replicas())
                 : Rebuild.withoutCopy(Rebuild.count(

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An empty node rejoins under its former name, and its quorum queues and streams copy their leaders. A classic queue has one replica. */
 final class RabbitMqRebuild implements Rebuild {
@@ -13,24 +14,15 @@ final class RabbitMqRebuild implements Rebuild {
     private static final Version REPORTS_REPLICAS = Version.of(3, 13, 0);
 
     @Override
-    public String obstacle(Workload set, List<Workload> sets) {
-        return reportsReplicas(set)
-                ? Rebuild.withoutQuorum(set.replicas())
-                : "RabbitMQ " + RabbitMq.SPEC.version(set)
-                        + " cannot report whether a queue's replicas have caught up, which needs 3.13 or later";
-    }
-
-    /** The upgrade is no {@link #preparation}, which {@code doctor} would advise while a member is down. */
-    @Override
-    public String remedy(Workload set) {
-        return reportsReplicas(set)
-                ? Rebuild.super.remedy(set)
-                : "first upgrade RabbitMQ to 3.13, while all members are healthy";
-    }
-
-    private static boolean reportsReplicas(Workload set) {
+    public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         Version version = RabbitMq.SPEC.version(set);
-        return version == null || version.isAtLeast(REPORTS_REPLICAS);
+        return version == null || version.isAtLeast(REPORTS_REPLICAS)
+                ? Rebuild.withoutQuorum(set.replicas())
+                : new Obstacle(
+                        "RabbitMQ " + version
+                                + " cannot report whether a queue's replicas have caught up, which needs 3.13 or later",
+                        "upgrade RabbitMQ to 3.13, while all members are healthy",
+                        false);
     }
 
     @Override

@@ -4,11 +4,12 @@ import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An empty server does a full resync, which its health check shows. An empty Sentinel has to discover the others. */
 final class ValkeyRebuild implements Rebuild {
     @Override
-    public String obstacle(Workload set, List<Workload> sets) {
+    public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         return isSentinel(set) ? Rebuild.withoutQuorum(set.replicas()) : Rebuild.withoutCopy(set.replicas());
     }
 

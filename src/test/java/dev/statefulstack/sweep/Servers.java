@@ -38,7 +38,7 @@ final class Servers {
             set -> "",
             set -> List.of(),
             set -> true,
-            set -> ""));
+            null));
 
     private static final String END_OF_PROGRAM = "statefulstack-exit-code";
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");

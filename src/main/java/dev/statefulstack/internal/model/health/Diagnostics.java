@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param onceRunning what to change in such a StatefulSet after its cluster has bootstrapped; empty for nothing
  * @param clientServices the names of the client Services that a stack generates with such a StatefulSet
  * @param isReplaceable whether {@code replace} works on such a StatefulSet
- * @param beforeReplace its {@link Rebuild#preparation}
+ * @param rebuild how that command rebuilds its members; null where it never works
  */
 @Internal
 public record Diagnostics(
@@ -31,4 +31,4 @@ public record Diagnostics(
         Function<Workload, String> onceRunning,
         Function<Workload, List<String>> clientServices,
         Predicate<Workload> isReplaceable,
-        Function<Workload, String> beforeReplace) {}
+        @Nullable Rebuild rebuild) {}

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a system adds when a member is rebuilt on an empty volume. The methods are called in their order here, and again after an
@@ -17,7 +18,7 @@ public interface Rebuild {
     /** For members that each have all data and a vote. */
     Rebuild OF_VOTERS = new Rebuild() {
         @Override
-        public String obstacle(Workload set, List<Workload> sets) {
+        public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
             return withoutQuorum(set.replicas());
         }
 
@@ -26,6 +27,18 @@ public interface Rebuild {
             return true;
         }
     };
+
+    /**
+     * Why members cannot be rebuilt.
+     *
+     * @param fix what to do first, such as {@code add members}
+     * @param canFixWhileDown whether that is possible while a member is down
+     */
+    record Obstacle(String reason, String fix, boolean canFixWhileDown) {
+        private static Obstacle tooFewMembers(String reason) {
+            return new Obstacle(reason, "add members", false);
+        }
+    }
 
     /** A member's pod. */
     record Pod(Workload set, String name) {
@@ -53,22 +66,12 @@ public interface Rebuild {
     }
 
     /**
-     * Returns why no member of this StatefulSet can be rebuilt; empty if they can.
+     * Returns why no member of this StatefulSet can be rebuilt; null if they can.
      *
      * @param sets all StatefulSets with members of the stack
      */
-    default String obstacle(Workload set, List<Workload> sets) {
+    default @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         return withoutCopy(set.replicas());
-    }
-
-    /** Returns what the user must apply before a rebuild, and can apply while the member is down; empty for nothing. */
-    default String preparation(Workload set) {
-        return "";
-    }
-
-    /** Returns what removes the {@link #obstacle}. */
-    default String remedy(Workload set) {
-        return preparation(set).isEmpty() ? "add members first" : "first " + preparation(set);
     }
 
     /** Returns the size of the data on one of the member's volumes, in bytes. */
@@ -102,13 +105,15 @@ public interface Rebuild {
     default void awaitData(Scene scene) {}
 
     /** Returns the obstacle for this number of members with data. */
-    static String withoutCopy(int members) {
-        return members < 2 ? "a single member has no other to copy from" : "";
+    static @Nullable Obstacle withoutCopy(int members) {
+        return members < 2 ? Obstacle.tooFewMembers("a single member has no other to copy from") : null;
     }
 
     /** Returns the obstacle for this number of voters. */
-    static String withoutQuorum(int voters) {
-        return voters == 2 ? "two voters have no quorum while one is rebuilt" : withoutCopy(voters);
+    static @Nullable Obstacle withoutQuorum(int voters) {
+        return voters == 2
+                ? Obstacle.tooFewMembers("two voters have no quorum while one is rebuilt")
+                : withoutCopy(voters);
     }
 
     /** Returns the number of pods in those StatefulSets that pass the test. */

@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -115,11 +116,11 @@ public final class Replace {
                     set.document() + " has no PVCs",
                     "for new pods, run " + KubectlText.statefulstack(found.namespace(), "restart", found.name()));
         }
-        String obstacle = system.rebuild().obstacle(set, found.sets());
-        if (!obstacle.isEmpty()) {
+        Rebuild.Obstacle obstacle = system.rebuild().obstacle(set, found.sets());
+        if (obstacle != null) {
             throw RunningStack.refusal(
-                    obstacle,
-                    system.rebuild().remedy(set) + ". Or restore a backup into a new stack with .restoredFrom");
+                    obstacle.reason(),
+                    "first " + obstacle.fix() + ". Or restore a backup into a new stack with .restoredFrom");
         }
     }
 }

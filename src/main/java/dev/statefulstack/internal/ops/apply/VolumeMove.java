@@ -56,11 +56,11 @@ final class VolumeMove {
             checks.checkRoom(volumes(pod));
             // The members to copy from may come with this change.
             if (checks.system()
-                            .rebuild()
-                            .obstacle(
-                                    checks.member(stack.found()).set(),
-                                    stack.found().sets())
-                            .isEmpty()
+                                    .rebuild()
+                                    .obstacle(
+                                            checks.member(stack.found()).set(),
+                                            stack.found().sets())
+                            == null
                     && members.stream().allMatch(LiveStack.Member::isReady)) {
                 checks.checkCopies(false);
             }

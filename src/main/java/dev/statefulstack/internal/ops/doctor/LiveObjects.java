@@ -37,6 +37,7 @@ final class LiveObjects {
     private final Map<List<String>, List<Pod>> podsBySet = new HashMap<>();
     private final Map<List<String>, Pod> readyPodBySet = new HashMap<>();
     private final Map<List<String>, List<Pod>> activePodsByClaim = new HashMap<>();
+    private final Map<String, List<Document>> setsByStack = new HashMap<>();
     private final Map<String, Pattern> reasonPatterns = new HashMap<>();
 
     /**
@@ -54,6 +55,7 @@ final class LiveObjects {
             Groups.add(byKind, each.kind(), each);
             byName.putIfAbsent(List.of(each.kind(), each.namespace(), each.name()), each);
         }
+        all("StatefulSet").forEach(set -> Groups.add(setsByStack, set.stackId(), set));
         all("Event").forEach(this::indexEvent);
         all("EndpointSlice").forEach(this::indexEndpoints);
         pods().forEach(this::indexPod);
@@ -166,6 +168,11 @@ final class LiveObjects {
 
     List<Workload> statefulSets() {
         return Workload.statefulSetsIn(all);
+    }
+
+    /** Returns all StatefulSets of the stack that this one belongs to. */
+    List<Workload> stackOf(Workload set) {
+        return Workload.statefulSetsIn(setsByStack.getOrDefault(set.document().stackId(), List.of()));
     }
 
     /** Whether objects of this kind were readable, so that a missing one really does not exist. */

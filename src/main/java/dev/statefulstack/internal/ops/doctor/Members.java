@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -9,6 +10,7 @@ import dev.statefulstack.internal.ops.doctor.Problem.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A StatefulSet and its current pods.
@@ -68,21 +70,33 @@ record Members(
         return new Problem(kind, pod.name(), what, why, KubectlText.call(pod.document(), next));
     }
 
-    /** Returns the command that rebuilds a member after its own checks; empty if this is no stack of a known system. */
+    /** Returns the command that rebuilds a member after its own checks; empty if it cannot help a member that is down. */
     String replacement(String pod) {
-        return systems().stream().anyMatch(system -> system.isReplaceable().test(set()))
-                ? KubectlText.statefulstack(set().namespace(), "replace", pod) + " --delete-data"
+        boolean isKnown =
+                systems.stream().anyMatch(system -> system.isReplaceable().test(set));
+        Rebuild.Obstacle obstacle = obstacle();
+        return isKnown && (obstacle == null || obstacle.canFixWhileDown())
+                ? KubectlText.statefulstack(set.namespace(), "replace", pod) + " --delete-data"
                 : "";
     }
 
     /** Returns a sentence to append to advice with the {@link #replacement}, if that command would refuse now; otherwise empty. */
     String beforeReplacement() {
-        return systems().stream()
-                .filter(system -> system.isReplaceable().test(set()))
-                .map(system -> system.beforeReplace().apply(set()))
-                .filter(step -> !step.isEmpty())
-                .map(step -> ". Before that, " + step)
-                .findFirst()
-                .orElse("");
+        Rebuild.Obstacle obstacle = obstacle();
+        return obstacle == null ? "" : ". Before that, " + obstacle.fix();
+    }
+
+    private Rebuild.@Nullable Obstacle obstacle() {
+        for (Diagnostics system : systems) {
+            Rebuild rebuild = system.rebuild();
+            if (rebuild != null && system.isReplaceable().test(set)) {
+                return rebuild.obstacle(
+                        set,
+                        live.stackOf(set).stream()
+                                .filter(system.isReplaceable())
+                                .toList());
+            }
+        }
+        return null;
     }
 }

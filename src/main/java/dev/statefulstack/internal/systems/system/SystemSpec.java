@@ -556,7 +556,7 @@ public final class SystemSpec implements ServerFacts {
                 onceRunning,
                 this::clientServicesOf,
                 this::isReplaceable,
-                set -> administration == null ? "" : administration.rebuild().preparation(set));
+                administration == null ? null : administration.rebuild());
     }
 
     /** A custom stack may run the same image, under its own name. */

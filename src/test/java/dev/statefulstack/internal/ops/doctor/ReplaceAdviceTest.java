@@ -54,6 +54,21 @@ class ReplaceAdviceTest {
     }
 
     @Test
+    void thereIsNoAdviceToReplaceWhereThatCommandRefusesForGood() {
+        assertThat(ofLostVolume("rabbitmq:3.13.7")).contains(REPLACE);
+        assertThat(ofLostVolume("rabbitmq:3.12.14"))
+                .contains("data-db-2")
+                .doesNotContain("statefulstack replace");
+    }
+
+    private static String ofLostVolume(String image) {
+        String pod = States.pod(2, "False", "state: {waiting: {reason: ContainerCreating}}")
+                .replace("Running", "Pending")
+                .replace("Bound", "Lost");
+        return state("rabbitmq", "image: '" + image + "'", pod).diagnosis();
+    }
+
+    @Test
     void aCustomStackWithTheSameImageGetsTheManualSteps() {
         assertThat(ofCorruptMember("db")).contains("delete db-2 and its PVCs").doesNotContain("statefulstack replace");
     }
