@@ -57,15 +57,17 @@ class ReplaceAdviceTest {
     void thereIsNoAdviceToReplaceWhereThatCommandRefusesForGood() {
         assertThat(ofLostVolume("rabbitmq:3.13.7")).contains(REPLACE);
         assertThat(ofLostVolume("rabbitmq:3.12.14"))
-                .contains("data-db-2")
+                .contains("pv-2 does not exist")
                 .doesNotContain("statefulstack replace");
     }
 
     private static String ofLostVolume(String image) {
         String pod = States.pod(2, "False", "state: {waiting: {reason: ContainerCreating}}")
                 .replace("Running", "Pending")
-                .replace("Bound", "Lost");
-        return state("rabbitmq", "image: '" + image + "'", pod).diagnosis();
+                .replace("status: {phase: Bound}", "spec: {volumeName: pv-2}");
+        String event = States.event("db-2", "FailedAttachVolume", "09:59:30", "volume pv-2 does not exist");
+        String container = "image: '" + image + "', env: [{name: RABBITMQ_NODENAME, value: rabbit@db}]";
+        return state("rabbitmq", container, pod, event).diagnosis();
     }
 
     @Test
