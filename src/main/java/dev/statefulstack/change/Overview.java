@@ -173,7 +173,7 @@ final class Overview {
         return objects;
     }
 
-    /** The workloads that have no running pod at some point. */
+    /** The workloads that are unavailable at some point. */
     private Collection<String> downtime() {
         Map<String, String> down = new LinkedHashMap<>();
         for (Verdict verdict : change.verdicts()) {

@@ -64,6 +64,16 @@ class PlanTextTest {
                 .allSatisfy(yaml -> assertThat(plan(between("", yaml))).contains("restore from a backup"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2,1,true", "2,3,true", "3,2,true", "3,4,true", "4,3,true", "4,5,false", "5,4,false", "6,5,false"})
+    void scalingIsDowntimeIfARestartCostsTheQuorum(int from, int to, boolean isDown) {
+        var zk = StatefulStack.zookeeper("zk").namespace("shop").allow("quorum-too-small", "one step");
+
+        String plan = plan(between(zk.replicas(from).yaml(), zk.replicas(to).yaml()));
+
+        assertThat(plan.contains("Downtime: shop/zk")).as(plan).isEqualTo(isDown);
+    }
+
     @Test
     void theFirstPlanOfAShopFitsOnAScreen() {
         var kafka = StatefulStack.kafka("kafka").namespace("shop").image("apache/kafka:4.4.0");
