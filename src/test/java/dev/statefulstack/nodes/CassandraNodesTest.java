@@ -165,6 +165,7 @@ class CassandraNodesTest {
             scenario.update("a fourth node", three.replicas(4).yaml());
             scenario.update("three again", three.yaml());
             scenario.typeStepsBetween("3.11.17", "4.1.11");
+            scenario.expecting("it cannot stream its data while other nodes are down");
             scenario.expecting("the container cassandra keeps exiting").stage("the disk of cassandra-2 is lost", () -> {
                 List<String> commands =
                         Pages.block("cassandra", "removenode").lines().toList();
