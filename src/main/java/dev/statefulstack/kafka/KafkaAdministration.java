@@ -46,7 +46,7 @@ final class KafkaAdministration implements Administration {
 
     private static List<Role> roles(String answer, List<Workload> sets) {
         List<Role> roles = new ArrayList<>();
-        for (QuorumState.Row row : QuorumState.parse(answer).rows()) {
+        for (QuorumState.Row row : QuorumState.parse(answer).nodes()) {
             Role role = row.isLeader()
                     ? Role.leader(row.status())
                     : Role.follower(row.status()).behind(Math.max(0, row.lag()));

@@ -1,7 +1,9 @@
 package dev.statefulstack.kafka;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -12,10 +14,10 @@ record QuorumState(List<Row> rows) {
 
     private static final long MAX_LAG_MILLIS = 10_000;
     private static final Pattern ROW = Pattern.compile(
-            "(?m)^\\h*(\\d+)\\h+(?:(\\S+)\\h+)?(-?\\d{1,18})\\h+(-?\\d{1,18})\\h+-?\\d+\\h+(-?\\d{1,18})\\h+(Leader|Follower|Observer)\\b");
+            "(?m)^\\h*(\\d+)\\h+(?:(\\S+)\\h+)?(-?\\d{1,18})\\h+(-?\\d{1,18})\\h+(-?\\d{1,18})\\h+(-?\\d{1,18})\\h+(Leader|Follower|Observer)\\b");
 
-    /** A node. One that has never fetched has caught up at the time -1. */
-    record Row(String id, String directory, long end, long lag, long caughtUp, String status) {
+    /** A node. If it has never fetched, both of its times are -1. */
+    record Row(String id, String directory, long end, long lag, long fetched, long caughtUp, String status) {
         boolean isLeader() {
             return status.equals("leader");
         }
@@ -34,8 +36,19 @@ record QuorumState(List<Row> rows) {
                         Long.parseLong(row.group(3)),
                         Long.parseLong(row.group(4)),
                         Long.parseLong(row.group(5)),
-                        row.group(6).toLowerCase(Locale.ROOT)))
+                        Long.parseLong(row.group(6)),
+                        row.group(7).toLowerCase(Locale.ROOT)))
                 .toList());
+    }
+
+    /**
+     * Returns one row for each node: that of the volume that has fetched last. The leader lists a former volume as an observer for five
+     * more minutes. Source: apache/kafka raft/LeaderState.java, OBSERVER_SESSION_TIMEOUT_MS.
+     */
+    List<Row> nodes() {
+        Map<String, Row> byId = new LinkedHashMap<>();
+        rows.forEach(row -> byId.merge(row.id(), row, (one, other) -> other.fetched() > one.fetched() ? other : one));
+        return List.copyOf(byId.values());
     }
 
     List<Row> voters() {

@@ -143,7 +143,8 @@ public final class ZooKeeper {
                             List.of(Actions.notice()))
                     .stopFirst(set);
         }
-        // Until a server restarts, it counts only the votes of its old list. Tested on ZooKeeper 3.9.7, from four to three.
+        // Until a server restarts, it counts only the votes of its old list. Tested on ZooKeeper 3.9.7, from four to
+        // three.
         boolean keepsQuorum = Math.min(was, is) - 1 > was / 2;
         return Remedy.steps().withDowntime(keepsQuorum ? "" : "no quorum while the servers restart");
     }

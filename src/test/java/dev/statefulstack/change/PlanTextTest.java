@@ -58,7 +58,8 @@ class PlanTextTest {
     void aRestoreIsNamedWhereverItRuns() {
         var source = STORE.of("shop", "old").at("2026-12-26T07:44:13Z");
         var mq = StatefulStack.rabbitmq("mq").namespace("shop").secure().definitionsRestoredFrom(source);
-        var search = StatefulStack.elasticsearch("search").namespace("shop").secure().restoredFrom(source);
+        var search =
+                StatefulStack.elasticsearch("search").namespace("shop").secure().restoredFrom(source);
 
         assertThat(List.of(DB.restoredFrom(source).yaml(), mq.yaml(), search.yaml()))
                 .allSatisfy(yaml -> assertThat(plan(between("", yaml))).contains("restore from a backup"));

@@ -6,6 +6,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.yaml.YamlReader;
@@ -31,6 +32,26 @@ class VoterSwapTest {
                     .orElseThrow();
 
     /** A node is its id, a letter for its directory, + or - for whether it has caught up, and its status. kafka-2 has the directory n. */
+    private static String table(String nodes) {
+        return Stream.of(nodes.split(" ", -1))
+                .map(node -> node.charAt(0) + " " + node.substring(1, 2).repeat(22)
+                        + (node.charAt(2) == '+' ? " 9 0 90000 90000 " : " 1 8 1 1 ") + node.substring(3))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2c-Follower 2n+Observer 2d-Observer, observer",
+        "2c-Follower 2d-Observer 2n+Observer, observer",
+        "2n+Follower 2c-Observer, follower"
+    })
+    void aNodeHasTheRoleOfItsPresentVolume(String nodes, String role) {
+        var check = new KafkaAdministration().roles(SET, "kafka-0", List.of(SET));
+
+        assertThat(check.roles().apply(table(nodes)))
+                .containsExactly(Role.follower(role).behind(0).at(9).about("kafka-2"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "0A+Leader 1A+Follower 2A+Follower, true, ''",
@@ -42,10 +63,7 @@ class VoterSwapTest {
         "0a+Leader 1b+Follower 2n+Follower 2c-Observer, true, ''"
     })
     void eachStateHasOneNextStep(String nodes, boolean isDone, String change) {
-        String table = Stream.of(nodes.split(" ", -1))
-                .map(node -> node.charAt(0) + " " + node.substring(1, 2).repeat(22)
-                        + (node.charAt(2) == '+' ? " 9 0 90000 90000 " : " 1 8 1 1 ") + node.substring(3))
-                .collect(Collectors.joining("\n"));
+        String table = table(nodes);
         List<String> changes = new ArrayList<>();
         Console console = (Console) Proxy.newProxyInstance(
                 Console.class.getClassLoader(), new Class<?>[] {Console.class}, (proxy, method, arguments) -> {
