@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -46,6 +47,12 @@ final class PatroniHealth {
                         + "'); x.verify_flags &= ~ssl.VERIFY_X509_STRICT; c = h.HTTPSConnection(" + address
                         + ", context=x)"
                 : "import http.client as h; c = h.HTTPConnection(" + address + ")";
+        SecureState state = server.set().document().secureState();
+        if (hasTls && (state == SecureState.PREPARE || state == SecureState.SWITCH)) {
+            // A member has its certificate from PREPARE on, but serves HTTP until it restarts in SWITCH.
+            connect +=
+                    "; exec('try: c.connect()' + chr(10) + 'except OSError: c = h.HTTPConnection(c.host, c.port, c.timeout)')";
+        }
         // One print, so that a failed request leaves no partial answer. Without a replayed commit, the age is that of
         // the epoch.
         String ask = connect + "; import datetime, json, time; get = lambda p: c.request('GET', p) or c.getresponse()"
