@@ -7,7 +7,6 @@ import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -47,9 +46,7 @@ final class PatroniHealth {
                         + "'); x.verify_flags &= ~ssl.VERIFY_X509_STRICT; c = h.HTTPSConnection(" + address
                         + ", context=x)"
                 : "import http.client as h; c = h.HTTPConnection(" + address + ")";
-        SecureState state = server.set().document().secureState();
-        if (hasTls && (state == SecureState.PREPARE || state == SecureState.SWITCH)) {
-            // A member has its certificate from PREPARE on, but serves HTTP until it restarts in SWITCH.
+        if (hasTls && PostgreSqlSecurityMode.mayStillServeHttp(server.set())) {
             connect +=
                     "; exec('try: c.connect()' + chr(10) + 'except OSError: c = h.HTTPConnection(c.host, c.port, c.timeout)')";
         }

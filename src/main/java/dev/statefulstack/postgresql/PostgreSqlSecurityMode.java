@@ -1,5 +1,7 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.TlsMode;
 
@@ -57,5 +59,11 @@ record PostgreSqlSecurityMode(TlsMode clientTls, MembersTls members, boolean res
     /** Returns whether the Job and the exporter verify the server. With {@code tls} alone, the Secret need not contain the CA. */
     boolean verifiesServer() {
         return members != MembersTls.OFF;
+    }
+
+    /** Whether a member with a certificate may serve HTTP. It does from PREPARE on, until it restarts in SWITCH. */
+    static boolean mayStillServeHttp(Workload set) {
+        SecureState state = set.document().secureState();
+        return state == SecureState.PREPARE || state == SecureState.SWITCH;
     }
 }
