@@ -31,7 +31,7 @@ class ReleaseTestsTest {
     void listsTaggedMethodsAndClasses() throws Exception {
         Set<String> tests = ReleaseTests.all();
         assertThat(tests)
-                .contains("UpgradeNodesTest#keepsItsData", "KafkaNodesTest#severeFailures")
+                .contains("MistakesNodesTest#theServersFail", "KafkaNodesTest#severeFailures")
                 .doesNotContain("KafkaNodesTest#noAcknowledgedWriteIsLostWhenSecure");
         Files.write(Path.of("target/release-tests.txt"), tests);
     }

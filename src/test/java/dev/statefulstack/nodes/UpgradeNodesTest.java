@@ -3,11 +3,8 @@ package dev.statefulstack.nodes;
 import dev.statefulstack.nodes.UpgradePath.Rollback;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Runs each {@link UpgradePath} while an application writes. After every stage, all acknowledged writes must be there.
@@ -20,19 +17,60 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>Delete the namespace, and restore a backup. After a refusal, that is the old version's, which is then the only rollback.
  * </ol>
  *
- * <p>{@code -Dupgrade.paths=REGEX} selects paths by name.
+ * <p>Each path has its own method, because a release run records and continues by method.
  */
 @Tag("release")
 class UpgradeNodesTest {
-    static Stream<UpgradePath<?>> paths() {
-        Pattern selected = Pattern.compile(System.getProperty("upgrade.paths", ""), Pattern.CASE_INSENSITIVE);
-        return UpgradePath.ALL.stream()
-                .filter(path -> selected.matcher(path.name()).find());
+    @Test
+    void kafka() throws IOException {
+        keepsItsData("Kafka");
     }
 
-    @ParameterizedTest
-    @MethodSource("paths")
-    void keepsItsData(UpgradePath<?> path) throws IOException {
+    @Test
+    void postgresql() throws IOException {
+        keepsItsData("PostgreSQL");
+    }
+
+    @Test
+    void cassandra() throws IOException {
+        keepsItsData("Cassandra");
+    }
+
+    @Test
+    void elasticsearch() throws IOException {
+        keepsItsData("Elasticsearch");
+    }
+
+    @Test
+    void rabbitmq() throws IOException {
+        keepsItsData("RabbitMQ");
+    }
+
+    @Test
+    void valkey() throws IOException {
+        keepsItsData("Valkey");
+    }
+
+    @Test
+    void etcd() throws IOException {
+        keepsItsData("etcd");
+    }
+
+    @Test
+    void zookeeperPatch() throws IOException {
+        keepsItsData("ZooKeeper 3.9");
+    }
+
+    @Test
+    void zookeeperMinor() throws IOException {
+        keepsItsData("ZooKeeper 3.8");
+    }
+
+    private static void keepsItsData(String prefix) throws IOException {
+        UpgradePath<?> path = UpgradePath.ALL.stream()
+                .filter(each -> each.name().startsWith(prefix))
+                .findFirst()
+                .orElseThrow();
         try (BackupRun backups =
                 new BackupRun(path.newer().script(), path.older().script())) {
             UpgradeRun run = new UpgradeRun(path, backups);

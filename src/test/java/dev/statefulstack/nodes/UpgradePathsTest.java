@@ -34,6 +34,13 @@ class UpgradePathsTest {
                         .toList());
     }
 
+    @Test
+    void eachPathHasATestOnRealNodes() {
+        assertThat(UpgradeNodesTest.class.getDeclaredMethods())
+                .filteredOn(method -> method.isAnnotationPresent(Test.class))
+                .hasSameSizeAs(paths());
+    }
+
     private static String words(Rollback rollback) {
         return switch (rollback) {
             case NEVER -> "none";
