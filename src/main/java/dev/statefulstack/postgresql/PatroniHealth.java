@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -37,31 +38,22 @@ final class PatroniHealth {
 
     /** Every image with Patroni has Python. */
     static HealthCheck of(Server server) {
-        String address = "'127.0.0.1', " + Patroni.API_PORT + ", timeout=15";
         boolean hasTls = Nodes.maps(server.container(), "volumeMounts").stream()
                 .anyMatch(mount -> Nodes.text(mount, "mountPath").equals(SecurePaths.MEMBERS));
-        // From 3.13 on, Python would reject a CA without the key usage extension, which the servers accept.
-        String connect = hasTls
-                ? "import http.client as h, ssl; x = ssl.create_default_context(cafile='" + PostgreSqlConfig.MEMBERS_CA
-                        + "'); x.verify_flags &= ~ssl.VERIFY_X509_STRICT; c = h.HTTPSConnection(" + address
-                        + ", context=x)"
-                : "import http.client as h; c = h.HTTPConnection(" + address + ")";
-        if (hasTls && PostgreSqlSecurityMode.mayStillServeHttp(server.set())) {
-            connect +=
-                    "; exec('try: c.connect()' + chr(10) + 'except OSError: c = h.HTTPConnection(c.host, c.port, c.timeout)')";
+        List<String> program = new ArrayList<>(List.of(
+                "python3",
+                "-c",
+                Template.load("postgresql/health.py").fill(),
+                String.valueOf(Patroni.API_PORT),
+                MAX_LAG_MEGABYTES + "MB"));
+        if (hasTls) {
+            program.add(PostgreSqlConfig.MEMBERS_CA);
+            if (PostgreSqlSecurityMode.mayStillServeHttp(server.set())) {
+                program.add("or-http");
+            }
         }
-        // One print, so that a failed request leaves no partial answer. Without a replayed commit, the age is that of
-        // the epoch.
-        String ask = connect + "; import datetime, json, time; get = lambda p: c.request('GET', p) or c.getresponse()"
-                + "; own = get('/patroni').read().decode(); t = json.loads(own).get('xlog', {}).get('replayed_timestamp')"
-                + "; age = time.time() - (datetime.datetime.fromisoformat(t).timestamp() if t else 0)"
-                + "; print(get('/cluster').read().decode(), own, 'replica %d %d %d' % (get('/replica').status,"
-                + " get('/replica?lag=" + MAX_LAG_MEGABYTES + "MB').status, age), sep=chr(10))";
         HealthCheck check = HealthCheck.of(
-                        server.text("name"),
-                        List.of("python3", "-c", ask),
-                        "\"members\"",
-                        answer -> facts(answer, server.replicas()))
+                        server.text("name"), program, "\"members\"", answer -> facts(answer, server.replicas()))
                 .typedAs("patronictl", "list");
         return Patroni.ofStack(server.set()) == null ? check.unlessToolFails() : check;
     }

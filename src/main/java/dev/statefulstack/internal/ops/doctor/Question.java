@@ -62,6 +62,10 @@ public final class Question {
         return KubectlText.exec(set, pod, health.container(), health.program().toArray(String[]::new));
     }
 
+    private String inOneLine() {
+        return command().contains("\n") && !health.typed().isEmpty() ? "the equivalent of " + next() : command();
+    }
+
     /** Returns what a person should run to see the same. Nobody reads or types a whole script. */
     String next() {
         if (!health.typed().isEmpty()) {
@@ -110,7 +114,7 @@ public final class Question {
 
         /** The command, and the unexpected output. */
         Problem missing() {
-            return new Problem(Problem.Kind.UNRELATED, question.pod, text, "", question.command());
+            return new Problem(Problem.Kind.UNRELATED, question.pod, text, "", question.inOneLine());
         }
     }
 }
