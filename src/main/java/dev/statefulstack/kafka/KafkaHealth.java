@@ -125,7 +125,8 @@ final class KafkaHealth {
                         .why(
                                 "with kraft.version=1, a controller on a new volume has no vote. Restart no other controller until kafka-metadata-quorum.sh has swapped its voter")
                         .destructive("{copy} has the data, so run "
-                                + KubectlText.statefulstack(server.set().namespace(), "replace", pod, "--repair")));
+                                + KubectlText.statefulstack(
+                                        server.set().namespace(), "replace", pod, "--delete-data", "--repair")));
             }
         }
         return facts;

@@ -86,7 +86,8 @@ record Members(
         return obstacle == null ? "" : ". Before that, " + obstacle.fix();
     }
 
-    private Rebuild.@Nullable Obstacle obstacle() {
+    /** Returns null if nothing in the manifests prevents a rebuild. */
+    Rebuild.@Nullable Obstacle obstacle() {
         for (Diagnostics system : systems) {
             Rebuild rebuild = system.rebuild();
             if (rebuild != null && system.isReplaceable().test(set)) {

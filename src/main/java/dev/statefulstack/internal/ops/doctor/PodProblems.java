@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
@@ -164,10 +165,14 @@ final class PodProblems {
             return "";
         }
         String command = members.replacement(pod.name());
-        return command.isEmpty()
-                ? ""
-                : separator + "If the disk is lost for good, " + command
-                        + " checks that the other members have its data, and rebuilds it" + members.beforeReplacement();
+        if (command.isEmpty()) {
+            Rebuild.Obstacle obstacle = members.obstacle();
+            return obstacle == null
+                    ? ""
+                    : separator + "The member cannot be rebuilt automatically: " + obstacle.reason();
+        }
+        return separator + "If the disk is lost for good, " + command
+                + " checks that the other members have its data, and rebuilds it" + members.beforeReplacement();
     }
 
     /** The first PersistentVolume bound to its PVCs; empty if none is known. */
