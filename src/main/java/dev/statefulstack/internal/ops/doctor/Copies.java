@@ -100,18 +100,15 @@ final class Copies {
             return advice.text();
         }
         String copy = otherCopy(pod);
-        String command = members.replacement(pod.name());
         // Without a majority of the members, the recovery has its own commands.
-        boolean isReplaced = !command.isEmpty()
-                && survivors.isEmpty()
-                && advice.destructive().contains("PVC");
-        return (isReplaced
-                        ? new Advice(
-                                advice.text(),
-                                "As {copy} has the data, you can rebuild it with " + command
-                                        + members.beforeReplacement())
-                        : advice)
-                .print(pod.name(), copy);
+        if (copy == null || !survivors.isEmpty() || !advice.destructive().contains("PVC")) {
+            return advice.print(pod.name(), copy);
+        }
+        String command = members.replacement(pod.name());
+        String rebuild = command.isEmpty()
+                ? advice.destructive() + members.whyNoReplacement(". ")
+                : "As {copy} has the data, you can rebuild it with " + command + members.beforeReplacement();
+        return new Advice(advice.text(), rebuild).print(pod.name(), copy);
     }
 
     /** A ready member on a newer volume is no proof: it may have started a new, empty cluster. */

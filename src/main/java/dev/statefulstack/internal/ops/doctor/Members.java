@@ -86,8 +86,16 @@ record Members(
         return obstacle == null ? "" : ". Before that, " + obstacle.fix();
     }
 
+    /** Returns the separator and a sentence, if the manifests rule out the {@link #replacement}; otherwise empty. */
+    String whyNoReplacement(String separator) {
+        Rebuild.Obstacle obstacle = obstacle();
+        return obstacle == null || obstacle.canFixWhileDown()
+                ? ""
+                : separator + "The member cannot be rebuilt automatically: " + obstacle.reason();
+    }
+
     /** Returns null if nothing in the manifests prevents a rebuild. */
-    Rebuild.@Nullable Obstacle obstacle() {
+    private Rebuild.@Nullable Obstacle obstacle() {
         for (Diagnostics system : systems) {
             Rebuild rebuild = system.rebuild();
             if (rebuild != null && system.isReplaceable().test(set)) {

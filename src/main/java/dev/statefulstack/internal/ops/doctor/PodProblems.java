@@ -2,7 +2,6 @@ package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.FatalMessage;
-import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
@@ -166,10 +165,7 @@ final class PodProblems {
         }
         String command = members.replacement(pod.name());
         if (command.isEmpty()) {
-            Rebuild.Obstacle obstacle = members.obstacle();
-            return obstacle == null
-                    ? ""
-                    : separator + "The member cannot be rebuilt automatically: " + obstacle.reason();
+            return members.whyNoReplacement(separator);
         }
         return separator + "If the disk is lost for good, " + command
                 + " checks that the other members have its data, and rebuilds it" + members.beforeReplacement();
@@ -216,7 +212,7 @@ final class PodProblems {
                         "involvedObject.name=" + pod.name());
     }
 
-    /** A missing PVC, or an unbound one with a problem event. Without an event, it may just wait for its first consumer. */
+    /** A missing or lost PVC, or a pending one with a problem event. Without an event, that may just wait for its first consumer. */
     private @Nullable Problem claim() {
         for (String name : pod.claims()) {
             // The template's name, so that the lines of all pods merge.
@@ -229,12 +225,15 @@ final class PodProblems {
                 continue;
             }
             String said = live.eventMessage(claim, CLAIMS);
-            if (!said.isEmpty() && !Nodes.text(claim.root(), "status", "phase").equals("Bound")) {
+            String phase = Nodes.text(claim.root(), "status", "phase");
+            // The event comes once, when the phase changes, and then expires (updateClaimStatusWithEvent in
+            // pv_controller.go).
+            boolean isLost = phase.equals("Lost");
+            if (isLost || (!said.isEmpty() && !phase.equals("Bound"))) {
                 return problem(
                         Kind.CAUSE,
-                        claimed + " is not bound: " + said,
-                        "a pod starts only when all its PVCs are bound to volumes"
-                                + (Nodes.text(claim.root(), "status", "phase").equals("Lost") ? ifLost(". ") : ""),
+                        claimed + " is not bound: " + (said.isEmpty() ? "it has lost its PersistentVolume" : said),
+                        "a pod starts only when all its PVCs are bound to volumes" + (isLost ? ifLost(". ") : ""),
                         "describe",
                         "pvc",
                         name);

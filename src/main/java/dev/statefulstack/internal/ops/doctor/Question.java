@@ -62,8 +62,10 @@ public final class Question {
         return KubectlText.exec(set, pod, health.container(), health.program().toArray(String[]::new));
     }
 
+    /** Returns the command, or a short equivalent of a script with several lines. */
     private String inOneLine() {
-        return command().contains("\n") && !health.typed().isEmpty() ? "the equivalent of " + next() : command();
+        boolean hasLines = health.program().stream().anyMatch(word -> word.contains("\n"));
+        return hasLines && !health.typed().isEmpty() ? "the equivalent of " + next() : command();
     }
 
     /** Returns what a person should run to see the same. Nobody reads or types a whole script. */

@@ -57,16 +57,22 @@ class AskServersTest {
         return yaml.toString();
     }
 
+    private static Doctor doctor(AnyStack stack) {
+        return new Doctor(Snapshot.ofText("kubectl", running(stack)).documents(), List.of(), Systems.diagnostics());
+    }
+
     /** Names are right everywhere; the system's own program says what is given. */
     private static String ask(AnyStack stack, String program, UnaryOperator<String> said) {
-        Doctor doctor =
-                new Doctor(Snapshot.ofText("kubectl", running(stack)).documents(), List.of(), Systems.diagnostics());
-        List<Question> questions = doctor.questions();
-        assertThat(questions)
+        Doctor doctor = doctor(stack);
+        assertThat(doctor.questions())
                 .anyMatch(question -> String.join(" ", question.arguments()).endsWith(" -- " + program));
+        return report(doctor, said);
+    }
+
+    private static String report(Doctor doctor, UnaryOperator<String> said) {
         return doctor.report(
                         List.of(),
-                        questions.stream()
+                        doctor.questions().stream()
                                 .map(question -> new Answer(question, answer(question, said)))
                                 .toList())
                 .text();
@@ -113,6 +119,16 @@ class AskServersTest {
                 .doesNotContain("cause:")
                 .contains("no answer: pods kafka-0, kafka-1, kafka-2: ", "Timed out waiting for a node assignment.")
                 .containsPattern("  asked: kubectl -n production exec kafka-0 -c kafka -- .*/kafka-topics.sh");
+    }
+
+    @Test
+    void anUnansweredScriptIsShownAsItsShortCommand() {
+        Doctor doctor =
+                doctor(StatefulStack.postgresql("db").namespace("production").replicas(3));
+
+        assertThat(report(doctor, pod -> "Connection refused"))
+                .containsPattern("asked: the equivalent of kubectl -n production exec db-0 .* patronictl ")
+                .doesNotContain("import ");
     }
 
     @Test

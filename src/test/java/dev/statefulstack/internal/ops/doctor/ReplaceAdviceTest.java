@@ -12,8 +12,11 @@ import org.junit.jupiter.api.Test;
 class ReplaceAdviceTest {
     private static final String REPLACE = "statefulstack replace db-2 -n production --delete-data";
 
-    private static SavedState state(String system, String container, String... more) {
-        String set = States.SET
+    private static final String ZOOKEEPER = "image: 'zookeeper:3.9.4'";
+    private static final String CORRUPT = "No snapshot found, but there are log entries. Something is broken!\n";
+
+    private static String set(String system, String container) {
+        return States.SET
                 .replace("image: \"x:1\"", container)
                 .replace(
                         "production}",
@@ -21,14 +24,15 @@ class ReplaceAdviceTest {
                                 + system + "}}")
                 .replace(
                         "status: {}", "  volumeClaimTemplates: [{metadata: {name: data}}]\nstatus: {readyReplicas: 2}");
-        return SavedState.of(set, States.ready(0), States.ready(1), String.join("", more))
+    }
+
+    private static SavedState state(String system, String container, String... more) {
+        return SavedState.of(set(system, container), States.ready(0), States.ready(1), String.join("", more))
                 .readAt(States.at("10:00:00"));
     }
 
     private static String ofCorruptMember(String system) {
-        return state(system, "image: 'zookeeper:3.9.4'", States.crashing(2))
-                .log("db-2", "No snapshot found, but there are log entries. Something is broken!\n")
-                .diagnosis();
+        return state(system, ZOOKEEPER, States.crashing(2)).log("db-2", CORRUPT).diagnosis();
     }
 
     @Test
@@ -57,8 +61,38 @@ class ReplaceAdviceTest {
     void thereIsNoAdviceToReplaceWhereThatCommandRefusesForGood() {
         assertThat(ofLostVolume("rabbitmq:3.13.7")).contains(REPLACE);
         assertThat(ofLostVolume("rabbitmq:3.12.14"))
-                .contains("pv-2 does not exist")
+                .contains("pv-2 does not exist", "cannot be rebuilt automatically: RabbitMQ 3.12")
                 .doesNotContain("statefulstack replace");
+    }
+
+    @Test
+    void theManualStepsSayWhyReplaceCannotHelp() {
+        String report = SavedState.of(
+                        set("zookeeper", ZOOKEEPER)
+                                .replace("replicas: 3", "replicas: 2")
+                                .replace("readyReplicas: 2", "readyReplicas: 1"),
+                        States.ready(0),
+                        States.crashing(1))
+                .readAt(States.at("10:00:00"))
+                .log("db-1", CORRUPT)
+                .diagnosis();
+
+        assertThat(report)
+                .contains("delete db-1 and its PVCs", "cannot be rebuilt automatically: ")
+                .doesNotContain("statefulstack replace");
+    }
+
+    @Test
+    void aLostPvcIsTheCauseAfterItsEventHasExpired() {
+        String pod = States.pod(2, "False", "state: {waiting: {reason: ContainerCreating}}")
+                .replace("Running", "Pending");
+
+        assertThat(state("zookeeper", ZOOKEEPER, pod.replace("phase: Bound", "phase: Lost"))
+                        .diagnosis())
+                .contains("its PVC data is not bound: it has lost its PersistentVolume", REPLACE);
+        assertThat(state("zookeeper", ZOOKEEPER, pod.replace("phase: Bound", "phase: Pending"))
+                        .diagnosis())
+                .doesNotContain("is not bound", REPLACE);
     }
 
     private static String ofLostVolume(String image) {
