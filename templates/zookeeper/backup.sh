@@ -3,7 +3,8 @@
 # The AdminServer could send a snapshot, but gives it to any made-up login. Source: apache/zookeeper zookeeperAdmin.md, file management.
 volume=/data data=${ZOO_DATA_DIR:-/data}/version-2 logs=${ZOO_DATA_LOG_DIR:-/data/log}/version-2
 
-four_letters() { echo "$2" | timeout 10 nc 127.0.0.1 "$1"; }
+# An unread line end would reset the connection, and nc could drop the answer.
+four_letters() { printf %s "$2" | timeout 10 nc 127.0.0.1 "$1"; }
 status_of() { four_letters "$1" srvr | sed -n "s/^$2: //p"; }
 
 agent_mode() { status_of @{port} Mode; }

@@ -164,14 +164,19 @@ public final class ZooKeeper {
                         List.of());
     }
 
-    /** A server without a quorum reports that it is not currently serving requests (tested on 3.9.4). */
+    /**
+     * A server without a quorum reports that it is not currently serving requests (tested on 3.9.4).
+     *
+     * <p>The command has no line end. If that stays unread, closing the socket resets the connection, and {@code nc} can drop the
+     * answer (measured on 3.9.7; pravega/zookeeper-operator#475 has the symptom).
+     */
     static HealthCheck health(Server server) {
         int port = server.env(EXTRA).contains("clientPort=" + ZooKeeperTls.LOCAL_PORT)
                 ? ZooKeeperTls.LOCAL_PORT
                 : ZooKeeperTls.CLIENT_PORT;
         return new HealthCheck(
                 server.text("name"),
-                List.of("sh", "-c", "echo srvr | nc localhost " + port),
+                List.of("sh", "-c", "printf srvr | nc localhost " + port),
                 "Mode: |not currently serving",
                 answer -> problem(answer, server.replicas()));
     }

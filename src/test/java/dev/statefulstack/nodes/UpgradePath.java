@@ -155,7 +155,7 @@ record UpgradePath<S extends ServerBase<S>>(
                     new Image("zookeeper", "zookeeper:3.9.7"),
                     Rollback.ALWAYS,
                     "",
-                    new Evidence("sh -c 'echo srvr | nc localhost 2180'", "version: 3\\.9\\.7"),
+                    new Evidence("sh -c 'printf srvr | nc localhost 2180'", "version: 3\\.9\\.7"),
                     (stack, source) -> stack.replicas(1).restoredFrom(source)),
             // A secure stack needs 3.9.
             new UpgradePath<>(
@@ -166,7 +166,7 @@ record UpgradePath<S extends ServerBase<S>>(
                     new Image("zookeeper", "zookeeper:3.9.7"),
                     Rollback.ALWAYS,
                     "",
-                    new Evidence("sh -c 'echo srvr | nc localhost 2181'", "version: 3\\.9\\.7"),
+                    new Evidence("sh -c 'printf srvr | nc localhost 2181'", "version: 3\\.9\\.7"),
                     (stack, source) -> stack.replicas(1).restoredFrom(source)));
 
     /** Whether {@code --accept-risk} permits the old manifests afterwards. They do not show that Kafka's upgrade is finalized. */

@@ -134,7 +134,7 @@ class AskServersTest {
     @Test
     void aCheckThatCannotWorkIsReportedAsUnanswered() {
         AnyStack zookeeper = StatefulStack.zookeeper("zookeeper").namespace("production");
-        assertThat(ask(zookeeper, "sh -c echo srvr | nc localhost 2181", pod -> "sh: 1: nc: not found\n"))
+        assertThat(ask(zookeeper, "sh -c printf srvr | nc localhost 2181", pod -> "sh: 1: nc: not found\n"))
                 .contains("no answer: pods zookeeper-0, zookeeper-1, zookeeper-2: sh: 1: nc: not found")
                 .doesNotContain("cause:");
     }
@@ -195,7 +195,7 @@ class AskServersTest {
     @Test
     void smallSystemsReportTheirQuorum() {
         AnyStack zookeeper = StatefulStack.zookeeper("zookeeper").namespace("production");
-        String srvr = "sh -c echo srvr | nc localhost 2181";
+        String srvr = "sh -c printf srvr | nc localhost 2181";
         assertThat(ask(zookeeper, srvr, pod -> "Zookeeper version: 3.9.4\nMode: follower\nNode count: 5\n"))
                 .doesNotContain("cause:");
         assertThat(ask(zookeeper, srvr, pod -> "This ZooKeeper instance is not currently serving requests\n"))
