@@ -33,7 +33,7 @@ final class NamespaceAdmin {
             kind: Role
             metadata: {name: team-custom-resources}
             rules:
-            - apiGroups: [cert-manager.io, external-secrets.io, gateway.networking.k8s.io, monitoring.coreos.com]
+            - apiGroups: [cert-manager.io, external-secrets.io, generators.external-secrets.io, gateway.networking.k8s.io, monitoring.coreos.com]
               resources: ["*"]
               verbs: [get, list, watch, create, patch, delete]
             END
