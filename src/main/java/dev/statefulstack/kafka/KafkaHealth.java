@@ -108,7 +108,8 @@ final class KafkaHealth {
     private static List<Fact> laggingVoters(Server server, String answer) {
         QuorumState quorum = QuorumState.parse(answer);
         List<Fact> facts = new ArrayList<>();
-        for (QuorumState.Row row : quorum.rows()) {
+        // The voter of a former volume lags forever, which is only a symptom.
+        for (QuorumState.Row row : quorum.nodes()) {
             String pod = pod(server, row.id());
             String about = pod.replaceFirst("-\\d+$", "").equals(server.set().name()) ? pod : Fact.CLUSTER;
             if (row.isVoter() && quorum.lags(row)) {
@@ -122,11 +123,12 @@ final class KafkaHealth {
                             .noneMatch(voter -> voter.id().equals(row.id()) && !quorum.lags(voter))) {
                 facts.add(Fact.degraded("controller " + row.id() + " (" + pod + ") only observes the KRaft quorum")
                         .about(about)
+                        // The quorum proves no copy of the partitions. Without --delete-data, replace deletes nothing.
                         .why(
-                                "with kraft.version=1, a controller on a new volume has no vote. Restart no other controller until kafka-metadata-quorum.sh has swapped its voter")
-                        .destructive("{copy} has the data, so run "
-                                + KubectlText.statefulstack(
-                                        server.set().namespace(), "replace", pod, "--delete-data", "--repair")));
+                                "with kraft.version=1, a controller on a new volume has no vote, so restart no other controller."
+                                        + " For the steps that check the other copies, rebuild it and restore its vote, run "
+                                        + KubectlText.statefulstack(
+                                                server.set().namespace(), "replace", pod, "--repair")));
             }
         }
         return facts;

@@ -9,6 +9,7 @@ import dev.statefulstack.internal.ops.doctor.Question.Answer;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.AnyStack;
+import dev.statefulstack.stack.ServerBase;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +124,26 @@ class AskServersTest {
     }
 
     @Test
+    void aKafkaControllerWithoutAVoteIsToBeReplaced() {
+        Doctor doctor =
+                doctor(StatefulStack.kafka("kafka").namespace("production").replicas(3));
+        String newVolume = """
+                NodeId  DirectoryId             LogEndOffset  Lag  LastFetchTimestamp  LastCaughtUpTimestamp  Status
+                0       0jFbawpd6_gdujsMH7Q4qw  912           0    1798281427000       1798281427000          Leader
+                1       1jFbawpd6_gdujsMH7Q4qw  912           0    1798281426900       1798281426900          Follower
+                2       2jFbawpd6_gdujsMH7Q4qw  12            900  1798280000000       1798280000000          Follower
+                2       3jFbawpd6_gdujsMH7Q4qw  912           0    1798281426900       1798281426900          Observer
+                described
+                checked
+                """;
+
+        assertThat(report(doctor, pod -> newVolume))
+                .contains("cause: pod kafka-2: controller 2 (kafka-2) only observes the KRaft quorum")
+                .contains("statefulstack replace kafka-2 --repair -n production")
+                .doesNotContain("--delete-data");
+    }
+
+    @Test
     void anUnansweredScriptIsShownAsItsShortCommand() {
         Doctor doctor =
                 doctor(StatefulStack.postgresql("db").namespace("production").replicas(3));
@@ -129,6 +151,27 @@ class AskServersTest {
         assertThat(report(doctor, pod -> "Connection refused"))
                 .containsPattern("asked: the equivalent of kubectl -n production exec db-0 .* patronictl ")
                 .doesNotContain("import ");
+    }
+
+    @Test
+    void everyUnansweredQuestionIsShownInOneLine() {
+        Stream.<ServerBase<?>>of(
+                        StatefulStack.kafka("db"),
+                        StatefulStack.postgresql("db"),
+                        StatefulStack.rabbitmq("db"),
+                        StatefulStack.valkey("db"),
+                        StatefulStack.cassandra("db"),
+                        StatefulStack.elasticsearch("db"),
+                        StatefulStack.zookeeper("db"),
+                        StatefulStack.etcd("db"))
+                .<AnyStack>map(
+                        stack -> stack.namespace("production").replicas(3).secure())
+                .forEach(stack -> assertThat(doctor(stack).questions())
+                        .isNotEmpty()
+                        .allSatisfy(question -> assertThat(new Answer(question, "Connection refused")
+                                        .missing()
+                                        .next())
+                                .hasLineCount(1)));
     }
 
     @Test
