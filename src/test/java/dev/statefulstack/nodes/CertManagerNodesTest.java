@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class CertManagerNodesTest {
     private static final Issuer ISSUER = Issuer.ofCluster("company");
 
+    private static final String CERTIFICATE = "get secret db-tls -o 'jsonpath={.data.tls\\.crt}' | base64 -d";
     private static final String COMPANY_CA = """
             openssl req -x509 -newkey rsa:2048 -nodes -days 400 -subj /CN=company -addext keyUsage=critical,keyCertSign -keyout ca.key -out ca.crt
             kubectl -n cert-manager create secret tls company --key=ca.key --cert=ca.crt --dry-run=client -o yaml | kubectl apply -f -
@@ -119,7 +120,7 @@ class CertManagerNodesTest {
                         "etcd", Protocol.ETCD, "2379", StatefulStack.etcd("db").certificateFrom(ISSUER)));
     }
 
-    /** It mostly waits, for an hour: the shortest duration that cert-manager's webhook admits. */
+    /** It mostly waits. Run it alone: Valkey's liveness probe restarts a server that is starved of CPU. */
     @Test
     void allSystemsServePastTheFirstExpiry() throws IOException {
         try (Controller certManager = new Controller("cert-manager")) {
@@ -132,6 +133,9 @@ class CertManagerNodesTest {
                 run.kubectl("rollout status --timeout=20m statefulsets,deployments");
                 run.writeOnce(1001);
                 run.file("containers", containers(run));
+                assertThat(run.kubectl(CERTIFICATE))
+                        .as("the servers have started before the renewal")
+                        .isEqualTo(run.type("cat first.crt"));
                 run.say("it serves");
             });
             assertAll(runs.entrySet().stream().map(each -> () -> servesAfterExpiry(each.getKey(), each.getValue())));
@@ -147,15 +151,18 @@ class CertManagerNodesTest {
         run.type(ExternalSecrets.commands(yaml));
         run.kubectl("apply -f " + run.file("manifests.yaml", yaml));
         run.kubectl("wait certificates --all --for=condition=Ready --timeout=10m");
-        run.kubectl("get secret db-tls -o 'jsonpath={.data.tls\\.crt}' | base64 -d >first.crt");
+        run.kubectl(CERTIFICATE + " >first.crt");
         return run;
     }
 
-    /** CAs and the members' certificates keep their ten years. */
+    /**
+     * Leaves time for Cassandra and Kafka, which reload every ten minutes here. cert-manager's webhook, which demands an hour, does not run.
+     * CAs and the members' certificates keep their ten years.
+     */
     private static String shortened(String object) {
         if (object.contains("\nkind: Certificate\n") && !object.contains("duration: 87600h")) {
             return object.replaceAll("(?m)^  (duration|renewBefore): .*\n", "")
-                    .replace("\nspec:\n", "\nspec:\n  duration: 1h\n  renewBefore: 25m\n");
+                    .replace("\nspec:\n", "\nspec:\n  duration: 22m\n  renewBefore: 14m\n");
         }
         return object.contains("kafka") ? object.replace("schedule: 17 3 * * *", "schedule: '*/10 * * * *'") : object;
     }
