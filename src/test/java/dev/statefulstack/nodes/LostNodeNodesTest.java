@@ -118,9 +118,11 @@ class LostNodeNodesTest {
                 run.kubectl("rollout status deployment/orders");
             });
             try {
-                run.stage(
-                        "the node is lost",
-                        () -> run.whileNobodyWrites(() -> run.type(POWER_OFF.replace("NODE", node))));
+                run.stage("the node is lost", () -> {
+                    run.whileNobodyWrites(() -> run.type(POWER_OFF.replace("NODE", node)));
+                    // Writes can succeed at first, and stop only when the other members miss their leader.
+                    run.kubectl("wait --for=condition=Ready=Unknown --timeout=2m node/" + node);
+                });
                 run.stage("the node is out of service", () -> {
                     run.type(taint(run, namespace));
                     run.eventually("all members run on the other nodes", () -> {
