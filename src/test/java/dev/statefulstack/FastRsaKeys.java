@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Builds the RSA keys of a test's JVM from known primes, because the search for primes takes seconds for each key. The keys are
- * valid, and 1,104 in a row are distinct, but they protect nothing. JUnit registers this extension for every test class.
+ * valid and distinct, but they protect nothing. JUnit registers this extension for every test class.
  */
 public final class FastRsaKeys implements BeforeAllCallback {
 
@@ -54,6 +54,7 @@ public final class FastRsaKeys implements BeforeAllCallback {
             53, 253, 915, 127, 501, 399
         };
 
+        private static final int PAIRS = OFFSETS.length * (OFFSETS.length / 2 - 1);
         private static final AtomicInteger COUNT = new AtomicInteger();
 
         /** Refuses another size, for which the JDK then uses its own generator. */
@@ -67,13 +68,17 @@ public final class FastRsaKeys implements BeforeAllCallback {
         @Override
         public KeyPair generateKeyPair() {
             int count = COUNT.getAndIncrement();
-            int distance = 1 + count / OFFSETS.length % (OFFSETS.length / 2 - 1);
+            int distance = 1 + count % PAIRS / OFFSETS.length;
             BigInteger p = prime(count % OFFSETS.length);
             BigInteger q = prime((count + distance) % OFFSETS.length);
             BigInteger p1 = p.subtract(BigInteger.ONE);
             BigInteger q1 = q.subtract(BigInteger.ONE);
             BigInteger n = p.multiply(q);
             BigInteger e = RSAKeyGenParameterSpec.F4;
+            // A full sweep needs more keys than there are pairs, and must not renew a key with itself.
+            for (int round = 0; round < count / PAIRS; round++) {
+                e = e.nextProbablePrime();
+            }
             BigInteger d = e.modInverse(p1.multiply(q1).divide(p1.gcd(q1)));
             try {
                 KeyFactory keys = KeyFactory.getInstance("RSA");

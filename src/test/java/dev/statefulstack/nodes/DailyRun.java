@@ -111,7 +111,10 @@ final class DailyRun implements AutoCloseable {
             timed("the start", this::startWithKubectl);
             // Elasticsearch rejects its users until the shard of its security index has recovered.
             if (namespace.startsWith("elasticsearch")) {
-                run.forgetRefusals();
+                run.forgetRefusals(refusal -> true);
+            } else if (namespace.startsWith("cassandra")) {
+                // The last node has no quorum with which to read the login's permissions.
+                run.forgetRefusals(refusal -> refusal.contains("Cannot achieve consistency level"));
             }
         });
     }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -243,10 +244,10 @@ final class SecuringRun implements AutoCloseable, Application.Host {
         Objects.requireNonNull(writes).longestWait();
     }
 
-    /** Waits until writes go on, and forgets that the application was refused until then. */
-    void forgetRefusals() {
+    /** Waits until writes go on, and forgets the expected refusals until then. */
+    void forgetRefusals(Predicate<String> isExpected) {
         awaitWrites();
-        application.refusals.clear();
+        application.refusals.removeIf(isExpected);
     }
 
     private void startWriting() {
