@@ -113,8 +113,7 @@ final class DailyRun implements AutoCloseable {
             if (namespace.startsWith("elasticsearch")) {
                 run.forgetRefusals(refusal -> true);
             } else if (namespace.startsWith("cassandra")) {
-                // The last node has no quorum with which to read the login's permissions.
-                run.forgetRefusals(refusal -> refusal.contains("Cannot achieve consistency level"));
+                run.forgetRefusals(refusal -> refusal.contains(Protocol.CASSANDRA_WITHOUT_QUORUM));
             }
         });
     }

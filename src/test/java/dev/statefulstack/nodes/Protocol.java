@@ -30,6 +30,9 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
     /** The test client in ZooKeeper's image. Its arguments are JVM options. */
     static final String ZOOKEEPER_CLIENT = "/opt/test/client";
 
+    /** Cassandra's refusal during a full stop, when the last node has no quorum with which to read the login's permissions. */
+    static final String CASSANDRA_WITHOUT_QUORUM = "Cannot achieve consistency level";
+
     /** Returns a protocol in which an error with this text is downtime, although it looks like a refusal. */
     Protocol withoutRefusal(String text) {
         return new Protocol(image, "(?s)^(?!.*" + Pattern.quote(text) + ").*(" + refusal + ")", connect);

@@ -99,8 +99,7 @@ record YearStack(
             new YearStack(
                     Declaration.parse("ring replicas=3"),
                     List.of("cassandra-4.1", "cassandra"),
-                    // During a stop, the last node has no quorum with which to read the login's permissions.
-                    Protocol.CASSANDRA.withoutRefusal("Cannot achieve consistency level"),
+                    Protocol.CASSANDRA.withoutRefusal(Protocol.CASSANDRA_WITHOUT_QUORUM),
                     2048,
                     List.of("ring-login-orders", "ring-tls"),
                     new Question("nodetool status", "(?m)^[UD][NLJM] "),
