@@ -26,6 +26,9 @@ final class ElasticsearchDiagnosis {
     /** The pod has no password, or the former one: a rotation changes it in the cluster before the pods restart. */
     private static final String REJECTED = "\"status\" ?: ?40[13]\\b|^Unauthorized";
 
+    /** Elasticsearch 9.5 answers every request with this and status 503, while the index with its users has no primary shard. */
+    private static final String NO_SECURITY_INDEX = "index \\[\\.security-\\d+\\] is unavailable";
+
     /** The default of {@code cluster.routing.allocation.disk.watermark.low}. */
     private static final int LOW_WATERMARK = 85;
 
@@ -83,14 +86,14 @@ final class ElasticsearchDiagnosis {
                 ask(
                         server,
                         List.of("_cluster/health?master_timeout=5s"),
-                        "\"cluster_name\"|" + NO_MASTER,
+                        "\"cluster_name\"|" + NO_MASTER + "|" + NO_SECURITY_INDEX,
                         ElasticsearchDiagnosis::health),
                 ask(
                         server,
                         List.of(
                                 "_cluster/state/blocks?master_timeout=5s",
                                 "_cat/allocation?h=node,disk.percent&master_timeout=5s"),
-                        "\"blocks\"|" + NO_MASTER,
+                        "\"blocks\"|" + NO_MASTER + "|" + NO_SECURITY_INDEX,
                         ElasticsearchDiagnosis::blocks));
     }
 
@@ -121,6 +124,12 @@ final class ElasticsearchDiagnosis {
 
     /** The status describes the whole cluster, whichever node reports it. */
     private static List<Fact> health(String answer) {
+        if (Pattern.compile(NO_SECURITY_INDEX).matcher(answer).find()) {
+            return List.of(Fact.degraded("the security index is unavailable, so users cannot authenticate")
+                    .aboutCluster()
+                    .why("it returns when a node with a copy has started. If the disks of all copies are lost, follow"
+                            + " 'Recover the security index' in the manual's day-2 operations"));
+        }
         if (!answer.contains("\"cluster_name\"")) {
             return List.of(Fact.degraded("it has not discovered a master")
                     .why("a majority of the master-eligible nodes must run"));

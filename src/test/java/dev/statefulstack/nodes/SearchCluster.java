@@ -19,6 +19,12 @@ record SearchCluster(String url) {
                 url + "/orders",
                 "{\"settings\": {\"number_of_shards\": 3, \"number_of_replicas\": " + shardReplicas
                         + ", \"max_result_window\": 100000}}");
+        if (shardReplicas > 1) {
+            // Clients reach those replicas only while the security index survives too.
+            String command =
+                    Pages.block("day-2-operations", "auto_expand_replicas").replace(" search ", " elasticsearch ");
+            scenario.eventually("the security index exists", () -> scenario.type(command));
+        }
         scenario.eventually("the index has its copies", () -> isGreen(admin, 3));
         scenario.afterEachStage(() -> isGreen(admin, 3));
         scenario.keepWriting(number -> writer.ask("PUT", url + "/orders/_doc/" + number, "{}"), () -> {

@@ -67,6 +67,18 @@ class SearchDiagnosisTest {
     }
 
     @Test
+    void anUnavailableSecurityIndexIsNamed() {
+        String refusal =
+                "{\"error\":{\"root_cause\":[{\"type\":\"unavailable_shards_exception\",\"reason\":\"at least one"
+                        + " primary shard for the index [.security-7] is unavailable\"}]},\"status\":503}";
+        assertThat(state(ELASTICSEARCH, ready(0), ready(1), ready(2))
+                        .answer("db-0", "_cluster/", refusal)
+                        .diagnosis())
+                .contains("cause: the security index is unavailable", "Recover the security index")
+                .doesNotContain("pod db-0", "discovered a master");
+    }
+
+    @Test
     void aFloodStageBlockNamesTheFullVolumeWhoeverAnswers() {
         String blocks = "{\"blocks\":{\"indices\":{\"orders\":{\"12\":{\"description\":\"disk usage exceeded"
                 + " flood-stage watermark\"}}}}}db-1 96\ndb-0 40\ndb-2 41\n";

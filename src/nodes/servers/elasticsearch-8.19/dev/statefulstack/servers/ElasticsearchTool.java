@@ -8,14 +8,13 @@ import org.elasticsearch.cli.ProcessInfo;
 import org.elasticsearch.common.logging.LogConfigurator;
 import org.elasticsearch.common.settings.Settings;
 
-/** The server's own {@code elasticsearch-node} without its launcher, which is in no public repository. */
-public final class ElasticsearchNodeTool {
-    private ElasticsearchNodeTool() {}
+/** Runs one of the server's tools without their launcher, which is in no public repository. The first argument is its class. */
+public final class ElasticsearchTool {
+    private ElasticsearchTool() {}
 
     public static void main(String[] arguments) throws Exception {
         LogConfigurator.configureWithoutConfig(Settings.EMPTY);
-        Constructor<?> tool = Class.forName("org.elasticsearch.cluster.coordination.NodeToolCli")
-                .getDeclaredConstructor();
+        Constructor<?> tool = Class.forName(arguments[0]).getDeclaredConstructor();
         tool.setAccessible(true);
         // Version 9.5 has the terminal in another package.
         Method main = Arrays.stream(Command.class.getMethods())
@@ -23,6 +22,7 @@ public final class ElasticsearchNodeTool {
                 .findFirst()
                 .orElseThrow();
         Object terminal = main.getParameterTypes()[1].getField("DEFAULT").get(null);
-        System.exit((int) main.invoke(tool.newInstance(), arguments, terminal, ProcessInfo.fromSystem()));
+        String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
+        System.exit((int) main.invoke(tool.newInstance(), options, terminal, ProcessInfo.fromSystem()));
     }
 }
