@@ -19,7 +19,7 @@ record SearchCluster(String url) {
                 url + "/orders",
                 "{\"settings\": {\"number_of_shards\": 3, \"number_of_replicas\": " + shardReplicas
                         + ", \"max_result_window\": 100000}}");
-        if (shardReplicas > 1) {
+        if (shardReplicas > 1 && url.startsWith("https")) {
             // Clients reach those replicas only while the security index survives too.
             String command =
                     Pages.block("day-2-operations", "auto_expand_replicas").replace(" search ", " elasticsearch ");
