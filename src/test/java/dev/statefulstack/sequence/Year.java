@@ -108,7 +108,9 @@ public final class Year {
                     case "size" -> new Interruption(kind, 1, "delete statefulset");
                     case "restart" -> new Interruption(kind, 2, "delete pod");
                     case "brokers" -> new Interruption(kind, 1, "--verify");
-                    case "secrets", "switchover", "rebalance" ->
+                    // Only PostgreSQL's year is long enough to have one.
+                    case "switchover" -> new Interruption(kind, 1, "--candidate");
+                    case "secrets", "rebalance" ->
                         new Interruption(kind, run.interruption().number(), "");
                     default -> new Interruption(kind, 1, "apply statefulset");
                 });
