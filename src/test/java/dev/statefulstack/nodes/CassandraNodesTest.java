@@ -193,17 +193,27 @@ class CassandraNodesTest {
             Client client = start(scenario, small.yaml(), true);
             query(client, "ALL", "CREATE TABLE IF NOT EXISTS shop.ballast (id uuid PRIMARY KEY, filler text)");
             String row = "INSERT INTO shop.ballast (id, filler) VALUES (uuid(), '" + "x".repeat(500_000) + "')";
-            failures.allVolumesFull(() -> {
-                for (int i = 0; i < 10; i++) {
-                    client.ask("query-in-session", SERVICE, "dc1", "ONE", row);
-                }
-            });
+            failures.allVolumesFull(
+                    () -> {
+                        for (int i = 0; i < 10; i++) {
+                            client.ask("query-in-session", SERVICE, "dc1", "ONE", row);
+                        }
+                    },
+                    () -> repair(scenario));
             failures.twoDisksLost();
             hasItsOwnCopy(scenario, "cassandra-0");
             failures.twoDisksLostEmptyPairFirst();
             hasItsOwnCopy(scenario, "cassandra-0");
             failures.badChangeAndRevert(small.jvmOption("-XX:+NoSuchOption").yaml(), small.yaml());
         }
+    }
+
+    /** Tries again, because a pod stays ready for some time after its server has stopped. */
+    private static void repair(Scenario scenario) {
+        scenario.eventually("all nodes are repaired", () -> {
+            scenario.kubectl("wait statefulset/cassandra --for=jsonpath='{.status.readyReplicas}'=3 --timeout=1m");
+            scenario.type(Pages.block("cassandra", "nodetool repair"));
+        });
     }
 
     private static Client start(Scenario scenario, String yaml) throws IOException {

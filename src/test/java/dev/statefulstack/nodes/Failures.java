@@ -55,6 +55,11 @@ final class Failures {
      * @param flood writes some megabytes, and may fail: servers allocate their files ahead
      */
     void allVolumesFull(Runnable flood) {
+        allVolumesFull(flood, () -> {});
+    }
+
+    /** @param recovery what the manual tells users to do once the volumes have room */
+    void allVolumesFull(Runnable flood, Runnable recovery) {
         scenario.expecting(".*").stage("all volumes are full", () -> {
             disks.fill(pods);
             scenario.eventually("doctor names a full volume", () -> {
@@ -73,6 +78,7 @@ final class Failures {
             });
             scenario.saveState("volumes-full");
             disks.makeRoom(pods);
+            recovery.run();
         });
         scenario.expecting(".*")
                 .stage(
