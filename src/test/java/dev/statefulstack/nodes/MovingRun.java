@@ -101,6 +101,27 @@ final class MovingRun implements AutoCloseable {
         });
     }
 
+    /** Grows this many volumes to 30Gi. They are folders, so a loop reports the new capacity in place of a storage driver. */
+    void expand(ServerBase<?> stack, int count) {
+        run.manifests(stack.storage("30Gi"), Environment::secure);
+        run.stage("larger volumes", () -> {
+            List<String> before = volumes();
+            run.type("""
+                    %2$sapply --yes manifests.yaml 2>&1 | tee -a apply.log &
+                    while sleep 5 && kill -0 $!; do
+                      kubectl -n %1$s get pvc -o custom-columns=:.metadata.name,:.spec.resources.requests.storage,:.status.capacity.storage |
+                        awk '$2 == "30Gi" && $3 != $2 { print $1 }' |
+                        xargs -r kubectl -n %1$s patch pvc --subresource=status -p '{"status": {"capacity": {"storage": "30Gi"}}}'
+                    done
+                    wait $!
+                    """.formatted(namespace, SecuringRun.MAIN));
+            assertThat(run.kubectl("get pvc").lines())
+                    .filteredOn(line -> line.contains(" 30Gi "))
+                    .hasSize(count);
+            assertThat(volumes()).isEqualTo(before);
+        });
+    }
+
     @Override
     public void close() {
         run.close();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
+import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
@@ -120,6 +121,19 @@ final class SecuringRun implements AutoCloseable, Application.Host {
         });
     }
 
+    void rotateAdministratorCertificate() {
+        stage("the administrator", () -> {
+            String old = secret("db-admin", Certificate.COMBINED_PEM);
+            command("secrets --rotate db-admin --yes");
+            awaitWrites();
+            Map<String, String> values = application.values();
+            values.put("CERTIFICATE", old);
+            assertThat(application.errorWith(values)).isNotEmpty();
+            values.put("CERTIFICATE", secret("db-admin", Certificate.COMBINED_PEM));
+            assertThat(application.errorWith(values)).isEmpty();
+        });
+    }
+
     /** @param name of a password that only the members use */
     void rotateShared(String name) {
         stage("the members' secret", () -> {
@@ -144,6 +158,35 @@ final class SecuringRun implements AutoCloseable, Application.Host {
             allServeTheCertificate(connect);
             assertThat(secret("db-tls", "ca.crt")).doesNotContain(old.get("CA").strip());
             assertThat(application.errorWith(old)).isNotEmpty();
+        });
+    }
+
+    /** Leaves the Secret's certificate ten days, and applies the unchanged manifests. */
+    void renewExpiringCertificate(String connect) {
+        stage("an expiring certificate", () -> {
+            file("ca.pem", secret("db-ca", "tls.key") + secret("db-ca", "tls.crt"));
+            String expiring = type("openssl x509 -CA ca.pem -days 10 -in "
+                    + file("tls.crt", secret("db-tls", "tls.crt")) + " | base64 -w0");
+            kubectl("patch secret db-tls -p '{\"data\": {\"tls.crt\": \"" + expiring + "\"}}'");
+            assertThat(command("apply --yes")).contains("renewed  " + namespace + "/db-tls");
+            type("openssl x509 -checkend " + Duration.ofDays(300).toSeconds() + " -in "
+                    + file("tls.crt", secret("db-tls", "tls.crt")));
+            allServeTheCertificate(connect);
+        });
+    }
+
+    /** {@code apply} gives up on an image that does not exist, and the Deployment's old pod stays throughout. */
+    void revertABadApplication() {
+        stage("a bad application and its revert", () -> {
+            String pods = "get pods -l app.kubernetes.io/instance=orders -o name";
+            String before = kubectl(pods);
+            type("sed 's|image: " + protocol.image() + "|&-missing|' manifests.yaml >bad.yaml");
+            Result failed = run(MAIN + "apply --yes --timeout 45s bad.yaml 2>&1 | tee -a apply.log");
+            assertThat(failed.out()).containsPattern("cause: .*image");
+            assertThat(failed.exitCode()).isOne();
+            command("apply --yes");
+            eventually(
+                    "only the old pod is left", () -> assertThat(kubectl(pods)).isEqualTo(before));
         });
     }
 
