@@ -6,6 +6,8 @@ volume=/data data=${ZOO_DATA_DIR:-/data}/version-2 logs=${ZOO_DATA_LOG_DIR:-/dat
 # An unread line end would reset the connection, and nc could drop the answer.
 four_letters() { printf %s "$2" | timeout 10 nc 127.0.0.1 "$1"; }
 status_of() { four_letters "$1" srvr | sed -n "s/^$2: //p"; }
+# With the Prometheus metrics provider, the value is a Java double, such as 44.0 or 1.2E7.
+data_size() { four_letters "$1" mntr | awk '$1 == "zk_approximate_data_size" { printf "%.0f", $2 }'; }
 
 agent_mode() { status_of @{port} Mode; }
 
@@ -43,7 +45,7 @@ agent_upload() {
   by_zxid "$logs" log | awk -v oldest="$oldest" '$1 <= oldest + 0 { n = 0 } { files[++n] = $2 } END { for (i = 1; i <= n; i++) print files[i] }' |
     while read -r file; do ln "$file" "$out/log/version-2/"; done
   upload "$out" leader "part=leader,history=${1#*--},ref=${1%--*}"
-  echo "$zxid $(four_letters @{port} mntr | awk '$1 == "zk_approximate_data_size" { print $2 }')"
+  echo "$zxid $(data_size @{port})"
 }
 
 take() {

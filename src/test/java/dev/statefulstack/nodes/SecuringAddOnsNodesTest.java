@@ -97,44 +97,7 @@ class SecuringAddOnsNodesTest {
         }
     }
 
-    @Test
-    void etcd() throws IOException {
-        backUpInEachPhase("etcd", StatefulStack.etcd("db").backup(STORE));
-    }
-
-    @Test
-    void valkey() throws IOException {
-        backUpInEachPhase("valkey", StatefulStack.valkey("db").backup(STORE));
-    }
-
-    @Test
-    void zookeeper() throws IOException {
-        backUpInEachPhase("zookeeper", StatefulStack.zookeeper("db").backup(STORE));
-    }
-
-    @Test
-    void rabbitmq() throws IOException {
-        backUpInEachPhase("rabbitmq", StatefulStack.rabbitmq("db").definitionsBackup(STORE));
-    }
-
-    @Test
-    void cassandra() throws IOException {
-        backUpInEachPhase(
-                "cassandra", StatefulStack.cassandra("db").memory("2Gi").backup(STORE));
-    }
-
-    /** One member is enough here, because {@link SecuringNodesTest} covers the members' connections and the writes. */
-    private static void backUpInEachPhase(String system, ServerBase<?> db) throws IOException {
-        try (BackupRun backups = new BackupRun(system, "monitoring")) {
-            Environment plain = Environment.only(monitored(db.replicas(1)));
-            backups.scenario.diagnoseEvery(Duration.ofMinutes(1));
-            backups.scenario.cannotAnswer("-- (hostname|getent) ");
-            backups.scenario.start(plain.yaml());
-            secure(backups.scenario, plain, () -> backups.succeeds("--now"));
-        }
-    }
-
-    private static ServerBase<?> monitored(ServerBase<?> db) {
+    static ServerBase<?> monitored(ServerBase<?> db) {
         return db.namespace(Namespace.NAME).cpu("100m").monitoring(Prometheus.withoutOperator());
     }
 

@@ -73,6 +73,20 @@ class BackupScriptsTest {
         return said.strip();
     }
 
+    @ParameterizedTest
+    @CsvSource({"44, 44", "44.0, 44", "1.2345678901E10, 12345678901"})
+    void zooKeepersSizeIsAnIntegerWithEitherMetricsProvider(String reported, String size)
+            throws IOException, InterruptedException {
+        String yaml = StatefulStack.zookeeper("db")
+                .namespace("shop")
+                .serviceAccount("db")
+                .backup(AMAZON)
+                .yaml();
+
+        assertThat(run(yaml, "", "four_letters() { echo zk_approximate_data_size " + reported + "; }; data_size 2181"))
+                .isEqualTo(size);
+    }
+
     /** The request with a signature cannot tell a missing bucket from a missing catalog. */
     @ParameterizedTest
     @CsvSource({
