@@ -15,6 +15,7 @@ class TopologiesNodesTest {
                 .memory("1Gi")
                 .dedicatedControllers(3)
                 .controllerSize("100m", "1Gi", "1Gi")
+                .kubernetesVersion("1.35")
                 .racksFromZones()
                 .topic("orders", 3);
         try (MovingRun moving = new MovingRun("kafka", Protocol.KAFKA, db.storage("20Gi"))) {
