@@ -15,4 +15,8 @@ image quay.io/debezium/connect:3.7.1.Final '"Env":["PATH='"${path:?}"'"]' base d
 
 download org.apache.kafka:connect-file:4.3.1
 cp "$downloaded"/*.jar files/plugin/lib
+# The plugin needs this class, which a worker of 4.4 lacks. A worker of 4.3 loads its own.
+download org.apache.kafka:kafka-clients:4.3.1
+jar -xf "$downloaded"/*.jar org/apache/kafka/common/utils/AppInfoParser.class
+jar -cf files/plugin/lib/app-info.jar org
 image test/file-plugin:1 '"Env":["PATH='"$path"'"]' base files
