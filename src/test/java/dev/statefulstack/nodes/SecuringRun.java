@@ -165,8 +165,9 @@ final class SecuringRun implements AutoCloseable, Application.Host {
     void renewExpiringCertificate(String connect) {
         stage("an expiring certificate", () -> {
             file("ca.pem", secret("db-ca", "tls.key") + secret("db-ca", "tls.crt"));
-            String expiring = type("openssl x509 -CA ca.pem -days 10 -in "
-                    + file("tls.crt", secret("db-tls", "tls.crt")) + " | base64 -w0");
+            file("tls.pem", secret("db-tls", "tls.key") + secret("db-tls", "tls.crt"));
+            String expiring = type("openssl x509 -x509toreq -copy_extensions copy -key tls.pem -in tls.pem"
+                    + " | openssl x509 -req -copy_extensions copy -CA ca.pem -days 10 | base64 -w0");
             kubectl("patch secret db-tls -p '{\"data\": {\"tls.crt\": \"" + expiring + "\"}}'");
             assertThat(command("apply --yes")).contains("renewed  " + namespace + "/db-tls");
             type("openssl x509 -checkend " + Duration.ofDays(300).toSeconds() + " -in "
