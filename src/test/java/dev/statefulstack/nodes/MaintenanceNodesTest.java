@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 /** Routine changes of volumes and credentials that a system's year does not include. No acknowledged write is lost. */
 @Tag("release")
 class MaintenanceNodesTest {
-    /** Its servers restart for a new certificate. */
     @Test
     void etcd() throws IOException {
         var db = StatefulStack.etcd("db");
@@ -20,7 +19,6 @@ class MaintenanceNodesTest {
         }
     }
 
-    /** Its servers reload a new certificate. */
     @Test
     void zookeeper() throws IOException {
         var db = StatefulStack.zookeeper("db").memory("1Gi");

@@ -172,7 +172,8 @@ final class SecuringRun implements AutoCloseable, Application.Host {
             assertThat(command("apply --yes")).contains("renewed  " + namespace + "/db-tls");
             type("openssl x509 -checkend " + Duration.ofDays(300).toSeconds() + " -in "
                     + file("tls.crt", secret("db-tls", "tls.crt")));
-            allServeTheCertificate(connect);
+            // For etcd, apply does not wait until the kubelet has updated the files.
+            eventually("all servers have it", () -> allServeTheCertificate(connect));
         });
     }
 
