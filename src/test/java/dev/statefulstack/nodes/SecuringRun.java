@@ -184,7 +184,7 @@ final class SecuringRun implements AutoCloseable, Application.Host {
             String before = kubectl(pods);
             type("sed 's|image: " + protocol.image() + "|&-missing|' manifests.yaml >bad.yaml");
             Result failed = run(MAIN + "apply --yes --timeout 45s bad.yaml 2>&1 | tee -a apply.log");
-            assertThat(failed.out()).containsPattern("cause: .*image");
+            assertThat(failed.out()).containsPattern("warning: Deployment .*/orders: .*ImagePull");
             assertThat(failed.exitCode()).isOne();
             command("apply --yes");
             eventually(

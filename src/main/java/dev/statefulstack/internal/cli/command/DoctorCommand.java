@@ -146,10 +146,12 @@ final class DoctorCommand implements Callable<Integer> {
                             LiveStacks.in(objects, Systems.administrations()))
                     : Operations.NONE;
             commands.out.print(operations.report());
-            if (!doctor.hasStatefulSets() && !operations.unfinished().isEmpty()) {
-                return 1;
-            }
+            String deployments = doctor.deploymentWarnings(stacks);
             if (!doctor.hasStatefulSets()) {
+                commands.out.print(deployments);
+                if (!operations.unfinished().isEmpty()) {
+                    return 1;
+                }
                 return refuse(problems.isEmpty() ? noStatefulSetMessage() : String.join("\n", problems));
             }
             List<Question.Answer> answers = asksServers ? reader.answers(doctor) : List.of();
@@ -157,7 +159,7 @@ final class DoctorCommand implements Callable<Integer> {
                     file == null ? CertificateExpiry.in(objects, Systems.changes(), cluster, problems) : List.of();
             // Logs are read after df: an error that was logged after df showed free space is still current.
             Doctor.Report report = doctor.report(file == null ? reader.logs(doctor) : List.of(), answers);
-            commands.out.print(report.text());
+            commands.out.print(report.text() + deployments);
             Drift drift = Drift.in(objects, file == null ? cluster.kube() : null);
             commands.out.print(drift.text());
             List<String> suspended = file == null

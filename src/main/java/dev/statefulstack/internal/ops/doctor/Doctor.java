@@ -127,6 +127,15 @@ public final class Doctor {
                 Printable.text(redactor.message(text.toString())), isHealthy && orphans.isEmpty() && backups.isEmpty());
     }
 
+    /**
+     * Returns why pods of generated Deployments are not ready. They do not make the {@link #report} unhealthy.
+     *
+     * @param stacks empty for all
+     */
+    public String deploymentWarnings(List<String> stacks) {
+        return Printable.text(redactor.message(DeploymentProblems.in(live, stacks)));
+    }
+
     private static String unanswered(List<Answer> answers) {
         if (answers.isEmpty()) {
             return "";
