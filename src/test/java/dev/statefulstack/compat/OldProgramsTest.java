@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.yaml.snakeyaml.Yaml;
 
 /**
  * Programs, scripts and command lines that were written against older versions still do what they did.
@@ -47,7 +46,7 @@ class OldProgramsTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"c81d2de, 90", "57a3b75, 90", "9c5050a, 90", "9945a91, 40", "6c90cb7, 15"})
+    @CsvSource({"c81d2de, 90", "57a3b75, 90", "9c5050a, 90", "9945a91, 40", "6c90cb7, 15", "913f752, 19"})
     void programsCompileAndGiveManifests(String commit, int fewestStacks) throws Exception {
         Path classes = compile(files(OLD.resolve(commit).resolve("programs"), ".java"));
         List<String> failed = new ArrayList<>();
@@ -123,7 +122,7 @@ class OldProgramsTest {
 
     /** Each has the exit code and, as JSON, at least the fields that it had. */
     @ParameterizedTest
-    @ValueSource(strings = {"c81d2de", "57a3b75", "9c5050a", "9945a91", "6c90cb7"})
+    @ValueSource(strings = {"c81d2de", "57a3b75", "9c5050a", "9945a91", "6c90cb7", "913f752"})
     void commandLinesGiveTheSameAnswers(String commit) throws IOException {
         Path copy = copy(OLD.resolve(commit));
         List<String> failed = new ArrayList<>();
@@ -141,32 +140,14 @@ class OldProgramsTest {
                 failed.add(line + "\nends with " + result.exitCode() + "\n" + result.err());
             } else if (answer >= 0) {
                 Path then = copy.resolve(line.substring(answer + ANSWER.length()));
-                Set<String> lost = fields(Files.readString(then));
-                lost.removeAll(fields(result.out()));
+                Set<String> lost = JsonFields.of(Files.readString(then));
+                lost.removeAll(JsonFields.of(result.out()));
                 if (!lost.isEmpty()) {
                     failed.add(line + "\nlacks " + lost);
                 }
             }
         }
         assertThat(failed).isEmpty();
-    }
-
-    /** JSON is YAML, and its reader is at hand. */
-    private static Set<String> fields(String json) {
-        Set<String> fields = new TreeSet<>();
-        collect("", new Yaml().load(json), fields);
-        return fields;
-    }
-
-    private static void collect(String path, Object value, Set<String> fields) {
-        if (value instanceof Map<?, ?> map) {
-            map.forEach((key, below) -> {
-                fields.add(path + "." + key);
-                collect(path + "." + key, below, fields);
-            });
-        } else if (value instanceof List<?> list) {
-            list.forEach(below -> collect(path + "[]", below, fields));
-        }
     }
 
     private static String[] words(String command, List<String> options) {

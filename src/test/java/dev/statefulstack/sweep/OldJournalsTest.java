@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What older CLIs have left unfinished continues. The objects of commit 9945a91a were recorded from a real control plane, and those of
- * 6c90cb7b from its simulated cluster.
+ * later commits from their simulated clusters.
  */
 @Tag("exhaustive")
 class OldJournalsTest {
@@ -63,23 +63,73 @@ class OldJournalsTest {
         assertThat(cluster.store.objects.keySet()).noneMatch(key -> key.contains("/statefulstack-"));
     }
 
-    private static Operator after6c90cb7b(String name) throws IOException {
-        SimulatedCluster cluster = new SimulatedCluster();
+    private static String recorded(String commit, String file) throws IOException {
         try (InputStream in = new GZIPInputStream(
-                Files.newInputStream(Path.of("src/test/compat/6c90cb7/journals", name + ".cluster.yaml.gz")))) {
-            for (var object : Store.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8))) {
-                cluster.store.objects.put(Store.key(object), object);
-            }
+                Files.newInputStream(Path.of("src/test/compat", commit, "journals", file + ".yaml.gz")))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    private static Operator after(String commit, String name) throws IOException {
+        SimulatedCluster cluster = new SimulatedCluster();
+        Store.parse(recorded(commit, name + ".cluster"))
+                .forEach(object -> cluster.store.objects.put(Store.key(object), object));
         cluster.controllers.tick();
         return new Operator(cluster);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            postgresql-upgrade | continues at step 5              | vacuumdb
+            kafka-upgrade      | continues at step 1              | kafka-features.sh
+            larger-volumes     | continues at step 2              | rollout status statefulset/zk
+            rotation           | continues at step 2              | rotated
+            restart            | delete zk-0, zk-1, one at a time | delete pod zk-1
+            replace            | continues it                     | pv-data-zk-2 is released
+            """)
+    void aRecordOfFormat1ContinuesWhenItsLockHasExpired(String name, String position, String rest) throws IOException {
+        Procedure command = switch (name) {
+            case "restart" -> Procedure.restart("", "");
+            case "replace" -> Procedure.replace("", "", "zk-2");
+            case "rotation" -> Procedure.rotate("", recorded("913f752", name + ".manifests"), "mq:erlang-cookie");
+            default -> Procedure.apply("", "", recorded("913f752", name + ".manifests"));
+        };
+        Operator user = after("913f752", name);
+
+        assertThat(user.finishes(command)).containsSubsequence(position, "waiting up to 30 s for the lock", rest);
+        assertThat(user.cluster().store.all("lease")).isEmpty();
+    }
+
+    /** A user who upgrades the CLI has the same script, but other manifests. */
+    @Test
+    void aRecordOfFormat1ContinuesWithTodaysManifests() throws IOException {
+        PostgreSqlStack db = StatefulStack.postgresql("db")
+                .namespace("shop")
+                .backup(Backup.toS3("s3://backups/shop", "s3"))
+                .image("timescale/timescaledb-ha:pg18.7-ts2.32.1-oss");
+        KafkaStack kafka =
+                StatefulStack.kafka("kafka").namespace("shop").replicas(3).image("apache/kafka:4.4.0");
+
+        assertThat(after("913f752", "postgresql-upgrade").finishes(Operator.applying(db)))
+                .containsSubsequence("vacuumdb", "applied");
+        assertThat(after("913f752", "kafka-upgrade").finishes(Operator.applying(kafka)))
+                .containsSubsequence("kafka-features.sh", "applied");
+    }
+
+    @Test
+    void aRecordedLockHoldsOnlyItsOwnStack() throws IOException {
+        Operator user = after("913f752", "restart");
+
+        assertThat(user.succeeds(Operator.applying(StatefulStack.etcd("etcd").namespace("shop"))))
+                .doesNotContain("for the lock");
+        assertThat(user.records()).containsExactly("configmap/statefulstack-operation-zk");
     }
 
     @Test
     void anUpgradeContinuesOnlyWithItsOwnTarget() throws IOException {
         PostgreSqlStack db =
                 StatefulStack.postgresql("db").namespace("shop").backup(Backup.toS3("s3://backups/shop", "s3"));
-        Operator user = after6c90cb7b("postgresql-upgrade");
+        Operator user = after("6c90cb7", "postgresql-upgrade");
 
         assertThat(user.fails(Operator.applying(db.image("timescale/timescaledb-ha:pg17.12-ts2.32.1-oss"))))
                 .contains("do not confirm its target", "commit 6c90cb7b");
@@ -92,7 +142,7 @@ class OldJournalsTest {
 
     @Test
     void theClusterMustConfirmTheTarget() throws IOException {
-        Operator user = after6c90cb7b("larger-volumes");
+        Operator user = after("6c90cb7", "larger-volumes");
 
         assertThat(user.fails(Operator.applying(ZK.storage("30Gi")))).contains("do not confirm its target");
         assertThat(user.finishes(Operator.applying(ZK.storage("20Gi").cpu("2"))))
@@ -104,18 +154,18 @@ class OldJournalsTest {
         Procedure grow = Operator.applying(
                 StatefulStack.kafka("kafka").namespace("shop").replicas(3).moreBrokers(1));
 
-        assertThat(after6c90cb7b("own-tool").interrupts(grow, "--generate").finishes(grow))
+        assertThat(after("6c90cb7", "own-tool").interrupts(grow, "--generate").finishes(grow))
                 .containsSubsequence("continues at step", "--verify", "applied");
     }
 
     @Test
     void theNotesOfOtherCommandsContinue() throws IOException {
-        assertThat(after6c90cb7b("restart").finishes(Procedure.restart("", "")))
+        assertThat(after("6c90cb7", "restart").finishes(Procedure.restart("", "")))
                 .contains("delete zk-0, zk-1, one at a time");
-        assertThat(after6c90cb7b("replace").finishes(Procedure.replace("", "", "zk-2")))
+        assertThat(after("6c90cb7", "replace").finishes(Procedure.replace("", "", "zk-2")))
                 .contains("continues it", "pv-data-zk-2 is released");
         KafkaStack kafka = StatefulStack.kafka("kafka").namespace("shop").replicas(3);
-        assertThat(after6c90cb7b("factor").finishes(Operator.applying(kafka.topic("logs", 1, 3))))
+        assertThat(after("6c90cb7", "factor").finishes(Operator.applying(kafka.topic("logs", 1, 3))))
                 .contains("finishing the batch of an earlier run");
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.compat.JsonFields;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -73,6 +74,12 @@ class StatusTest {
                         "\"role\": \"primary\", \"lag\": null, \"diskPercent\": 41,",
                         "\"lastBackup\": null",
                         "\"unknown\": [ \"db-0 does not answer: df: I/O error\" ]");
+    }
+
+    @Test
+    void jsonKeepsItsReleasedFields() throws IOException {
+        assertThat(JsonFields.of(shop.status(List.of(shop.stack("db")), NOW).json("")))
+                .containsAll(JsonFields.of(Files.readString(Path.of("src/test/compat/913f752/status.json"))));
     }
 
     private static Arguments row(String what, UnaryOperator<RunningShop> change, String... printed) {

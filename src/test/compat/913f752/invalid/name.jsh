@@ -1,0 +1,1 @@
+emit(StatefulStack.kafka("Not_A_Name").namespace("shop"));
