@@ -43,6 +43,7 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC</argLine>
 
     <fabric8.version>8.0.0</fabric8.version>
+    <jackson.version>3.2.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <diffutils.version>4.16</diffutils.version>
@@ -101,6 +102,17 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-policy</artifactId>
       <version>${fabric8.version}</version>
+    </dependency>
+    <!-- The models bring 3.2.3, which has CVE-2026-110879. Direct dependencies, because managed versions do not reach users. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>${jackson.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
