@@ -1469,7 +1469,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -1605,7 +1605,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 768Mi
@@ -1794,7 +1794,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cassandra-first-backup-dfd6f5e0
+  name: cassandra-first-backup-b567c995
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -1904,7 +1904,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         - name: KUBERNETES_CA
           valueFrom:
             configMapKeyRef:
@@ -2134,7 +2134,7 @@ spec:
             - name: MAX_DIRECT_MEMORY_SIZE
               value: 2048M
             - name: JVM_EXTRA_OPTS
-              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:
@@ -2365,7 +2365,7 @@ spec:
             - name: MAX_DIRECT_MEMORY_SIZE
               value: 2048M
             - name: JVM_EXTRA_OPTS
-              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:

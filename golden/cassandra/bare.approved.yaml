@@ -661,7 +661,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi

@@ -732,7 +732,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -1071,7 +1071,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -1410,7 +1410,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -1749,7 +1749,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi

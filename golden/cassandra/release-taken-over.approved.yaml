@@ -651,7 +651,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.authenticator=PasswordAuthenticator -Dcassandra.settings.authorizer=CassandraAuthorizer
+          value: -XX:-HeapDumpOnOutOfMemoryError -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.authenticator=PasswordAuthenticator -Dcassandra.settings.authorizer=CassandraAuthorizer
         resources:
           limits:
             memory: 8Gi

@@ -733,7 +733,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -1071,7 +1071,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -1409,7 +1409,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -1747,7 +1747,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -2085,7 +2085,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi
@@ -2423,7 +2423,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 8Gi

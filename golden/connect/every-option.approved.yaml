@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: connect-config-4a22469eab
+  name: connect-config-dde00baf2c
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -80,7 +80,7 @@ data:
     fi
 
     # A worker exits if its login does not exist yet, and the kubelet would wait longer and longer between attempts.
-    until answer=$(JMX_PORT='' KAFKA_OPTS='' KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh --list --topic none \
+    until answer=$(JMX_PORT='' KAFKA_OPTS='-XX:-UseBASE64Intrinsics' KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh --list --topic none \
       --bootstrap-server 'kafka.shop.svc.cluster.local:9096' --command-config "$here/worker.properties" 2>&1); do
       echo "waiting for Kafka: $(grep -m 1 'Error while\|Exception' <<<"$answer" || true)"
       sleep 10
@@ -1033,7 +1033,8 @@ data:
     libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
     shift
     javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -cp "$classes:$libraries" "$@"
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1129,7 +1130,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: kafka-connect
       annotations:
-        statefulstack.dev/config-checksum: "4a22469eab7ca44fdd837c080dafbb893c1c7eb04587c9b8537acbfb447cf4a4"
+        statefulstack.dev/config-checksum: dde00baf2c421e9c52ae47b76fa520450c3af997d41b5c036355851750025e8f
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1225,7 +1226,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -Xmx1024m
         - name: KAFKA_OPTS
-          value: -XX:+ExitOnOutOfMemoryError -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -Duser.timezone=UTC
+          value: -XX:+ExitOnOutOfMemoryError -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics -Duser.timezone=UTC
         - name: LOG_DIR
           value: /tmp
         - name: DB_ADDRESS
@@ -1397,7 +1398,7 @@ spec:
           sizeLimit: 64Mi
       - name: config
         configMap:
-          name: connect-config-4a22469eab
+          name: connect-config-dde00baf2c
       - name: secret-0
         secret:
           secretName: archive-ca
@@ -1462,7 +1463,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-af64cd2d
+  name: connect-reconcile-7e9dff92
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -1534,7 +1535,7 @@ spec:
           readOnlyRootFilesystem: true
       containers:
       - name: reconcile
-        image: eclipse-temurin:21.0.12_8-jdk-noble
+        image: eclipse-temurin:21.0.13.1_2-jdk-noble
         command:
         - sh
         - /etc/statefulstack/desired-state/check-logins.sh
@@ -1627,7 +1628,7 @@ spec:
               name: archive
               key: token
         - name: DESIRED_STATE_CHECKSUM
-          value: a57d29fdb8507cfdc03d97996fbadf2e8c62bdab8ad006f5700e0091edcf5659
+          value: "637e87f2acc7062d34a13da50e33837359f2582e8c48b4a763f98036d73daff4"
         resources:
           limits:
             memory: 384Mi
@@ -1791,7 +1792,7 @@ spec:
               readOnlyRootFilesystem: true
           containers:
           - name: resync
-            image: eclipse-temurin:21.0.12_8-jdk-noble
+            image: eclipse-temurin:21.0.13.1_2-jdk-noble
             command:
             - sh
             - /etc/statefulstack/desired-state/check-logins.sh

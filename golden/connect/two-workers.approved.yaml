@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: connect-config-f8f4a8888c
+  name: connect-config-28b3a87c4e
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -79,7 +79,7 @@ data:
     fi
 
     # A worker exits if its login does not exist yet, and the kubelet would wait longer and longer between attempts.
-    until answer=$(JMX_PORT='' KAFKA_OPTS='' KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh --list --topic none \
+    until answer=$(JMX_PORT='' KAFKA_OPTS='-XX:-UseBASE64Intrinsics' KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh --list --topic none \
       --bootstrap-server 'kafka.shop.svc.cluster.local:9092' --command-config "$here/worker.properties" 2>&1); do
       echo "waiting for Kafka: $(grep -m 1 'Error while\|Exception' <<<"$answer" || true)"
       sleep 10
@@ -835,7 +835,8 @@ data:
     libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
     shift
     javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -cp "$classes:$libraries" "$@"
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: v1
 kind: Service
@@ -882,7 +883,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: kafka-connect
       annotations:
-        statefulstack.dev/config-checksum: f8f4a8888c7811cb50ee85a991c96d67a8384140f5be6ff46664e8dbc761454b
+        statefulstack.dev/config-checksum: "28b3a87c4e812bde29c5518b2ff07511f92107118095c7ff0679cd7f942307da"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -905,7 +906,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -Xmx1024m
         - name: KAFKA_OPTS
-          value: -XX:+ExitOnOutOfMemoryError
+          value: -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics
         - name: LOG_DIR
           value: /tmp
         - name: KAFKA_ADDRESS
@@ -968,7 +969,7 @@ spec:
           sizeLimit: 1Mi
       - name: config
         configMap:
-          name: connect-config-f8f4a8888c
+          name: connect-config-28b3a87c4e
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -1006,7 +1007,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-fb917f96
+  name: connect-reconcile-a8427fbe
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -1053,7 +1054,7 @@ spec:
           readOnlyRootFilesystem: true
       containers:
       - name: reconcile
-        image: eclipse-temurin:21.0.12_8-jdk-noble
+        image: eclipse-temurin:21.0.13.1_2-jdk-noble
         command:
         - sh
         - /etc/statefulstack/desired-state/check-logins.sh
@@ -1073,7 +1074,7 @@ spec:
         - name: KAFKA_GROUP_ID
           value: connect
         - name: DESIRED_STATE_CHECKSUM
-          value: "0dcaf0874f97533a40f6486d3f74317346e9466ef6ca11ac6c08c8be69963c53"
+          value: fbf660f616b244cd83e02fb566a5e9d82f550c03a5e89dae35b5a0cb0c497b1b
         resources:
           limits:
             memory: 384Mi
@@ -1166,7 +1167,7 @@ spec:
               readOnlyRootFilesystem: true
           containers:
           - name: resync
-            image: eclipse-temurin:21.0.12_8-jdk-noble
+            image: eclipse-temurin:21.0.13.1_2-jdk-noble
             command:
             - sh
             - /etc/statefulstack/desired-state/check-logins.sh

@@ -504,7 +504,7 @@ spec:
               name: search-elastic
               key: password
         - name: ES_JAVA_OPTS
-          value: -Xms1536m -Xmx1536m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -Des.networkaddress.cache.ttl=10
+          value: -Xms1536m -Xmx1536m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -XX:-UseBASE64Intrinsics -Des.networkaddress.cache.ttl=10
         - name: http.cors.allow-origin
           value: "'*'"
         - name: http.cors.enabled
@@ -791,7 +791,7 @@ spec:
               name: search-elastic
               key: password
         - name: ES_JAVA_OPTS
-          value: -Xms7168m -Xmx7168m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -Des.networkaddress.cache.ttl=10
+          value: -Xms7168m -Xmx7168m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -XX:-UseBASE64Intrinsics -Des.networkaddress.cache.ttl=10
         - name: http.cors.allow-origin
           value: "'*'"
         - name: http.cors.enabled

@@ -479,7 +479,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi
@@ -693,7 +693,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi

@@ -695,7 +695,7 @@ spec:
         - name: KAFKA_JVM_PERFORMANCE_OPTS
           value: -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent.jar=9404:/etc/statefulstack/metrics/metrics.yaml
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi
@@ -946,7 +946,9 @@ spec:
         - name: KAFKA_JVM_PERFORMANCE_OPTS
           value: -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent.jar=9404:/etc/statefulstack/metrics/metrics.yaml
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
+        - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
+          value: "16777216"
         resources:
           limits:
             memory: 2Gi

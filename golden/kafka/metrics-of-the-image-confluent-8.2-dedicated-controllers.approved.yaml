@@ -510,7 +510,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/usr/share/java/cp-base-new/jmx_prometheus_javaagent-1.1.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/usr/share/java/cp-base-new/jmx_prometheus_javaagent-1.1.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi
@@ -733,7 +733,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/usr/share/java/cp-base-new/jmx_prometheus_javaagent-1.1.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/usr/share/java/cp-base-new/jmx_prometheus_javaagent-1.1.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi

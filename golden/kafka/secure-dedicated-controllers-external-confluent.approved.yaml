@@ -1063,7 +1063,8 @@ data:
     libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
     shift
     javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -cp "$classes:$libraries" "$@"
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -1397,7 +1398,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -XX:-UseBASE64Intrinsics
         - name: KAFKA_AUTHORIZER_CLASS_NAME
           value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
         - name: KAFKA_SUPER_USERS
@@ -1691,7 +1692,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -XX:-UseBASE64Intrinsics
         - name: KAFKA_AUTHORIZER_CLASS_NAME
           value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
         - name: KAFKA_SUPER_USERS
@@ -1934,7 +1935,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-7264f32f
+  name: kafka-reconcile-72184a18
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -1983,7 +1984,7 @@ spec:
           readOnlyRootFilesystem: true
       containers:
       - name: reconcile
-        image: eclipse-temurin:21.0.12_8-jdk-noble
+        image: eclipse-temurin:21.0.13.1_2-jdk-noble
         command:
         - sh
         - /etc/statefulstack/desired-state/check-logins.sh
@@ -2008,7 +2009,7 @@ spec:
         - name: BOOTSTRAP_SERVERS
           value: kafka-broker-100.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-101.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-102.kafka-broker-headless.production.svc.cluster.local:9097
         - name: DESIRED_STATE_CHECKSUM
-          value: b3d67d0ceb5224854bddc43323d9849be487811fd16ca705e4cf3823319e6c88
+          value: "56c9b25e2b4bf95f48991ea01502056e34920a8be43cd1fc8acdee823d5338a5"
         resources:
           limits:
             memory: 512Mi
@@ -2120,7 +2121,7 @@ spec:
               readOnlyRootFilesystem: true
           containers:
           - name: resync
-            image: eclipse-temurin:21.0.12_8-jdk-noble
+            image: eclipse-temurin:21.0.13.1_2-jdk-noble
             command:
             - sh
             - /etc/statefulstack/desired-state/check-logins.sh

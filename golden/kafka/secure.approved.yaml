@@ -1293,7 +1293,8 @@ data:
     libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
     shift
     javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -cp "$classes:$libraries" "$@"
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1604,9 +1605,11 @@ spec:
         - name: KAFKA_JVM_PERFORMANCE_OPTS
           value: -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
         - name: KAFKA_AUTHORIZER_CLASS_NAME
           value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+        - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
+          value: "16777216"
         - name: KAFKA_SUPER_USERS
           value: User:CN=kafka;User:admin
         resources:
@@ -1849,7 +1852,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-62b1c644
+  name: kafka-reconcile-45de13ca
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -1898,7 +1901,7 @@ spec:
           readOnlyRootFilesystem: true
       containers:
       - name: reconcile
-        image: eclipse-temurin:21.0.12_8-jdk-noble
+        image: eclipse-temurin:21.0.13.1_2-jdk-noble
         command:
         - sh
         - /etc/statefulstack/desired-state/check-logins.sh
@@ -1923,7 +1926,7 @@ spec:
         - name: BOOTSTRAP_SERVERS
           value: kafka-0.kafka-headless.production.svc.cluster.local:9097,kafka-1.kafka-headless.production.svc.cluster.local:9097,kafka-2.kafka-headless.production.svc.cluster.local:9097
         - name: DESIRED_STATE_CHECKSUM
-          value: f901dad0db5244476344e69de805c0a776207a2b9eb865c7d602417420ce2bdd
+          value: ebd673469ba6771eaac2a69c2468610be090491830a2b6f85134ce764b6b8d4f
         resources:
           limits:
             memory: 512Mi
@@ -2047,7 +2050,7 @@ spec:
               readOnlyRootFilesystem: true
           containers:
           - name: resync
-            image: eclipse-temurin:21.0.12_8-jdk-noble
+            image: eclipse-temurin:21.0.13.1_2-jdk-noble
             command:
             - sh
             - /etc/statefulstack/desired-state/check-logins.sh

@@ -1107,7 +1107,8 @@ data:
     libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
     shift
     javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -cp "$classes:$libraries" "$@"
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: v1
 kind: Service
@@ -1262,7 +1263,9 @@ spec:
         - name: KAFKA_JVM_PERFORMANCE_OPTS
           value: -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -XX:-UseBASE64Intrinsics
+        - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
+          value: "16777216"
         resources:
           limits:
             memory: 2Gi
@@ -1382,7 +1385,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-3fc22fa6
+  name: kafka-reconcile-16b2cf4d
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -1429,7 +1432,7 @@ spec:
           readOnlyRootFilesystem: true
       containers:
       - name: reconcile
-        image: eclipse-temurin:21.0.12_8-jdk-noble
+        image: eclipse-temurin:21.0.13.1_2-jdk-noble
         command:
         - sh
         - /etc/statefulstack/desired-state/check-logins.sh
@@ -1446,7 +1449,7 @@ spec:
         - name: BOOTSTRAP_SERVERS
           value: kafka-0.kafka-headless.production.svc.cluster.local:9091,kafka-1.kafka-headless.production.svc.cluster.local:9091,kafka-2.kafka-headless.production.svc.cluster.local:9091
         - name: DESIRED_STATE_CHECKSUM
-          value: "6a828a33179911a21619f645932902b1f81129c5cc4f57a42c12f7aff26a6961"
+          value: "156dba5636d4b0f0ee62b199e15d3dae664a68de5c4778f2cefd26169b5ee901"
         resources:
           limits:
             memory: 512Mi
@@ -1539,7 +1542,7 @@ spec:
               readOnlyRootFilesystem: true
           containers:
           - name: resync
-            image: eclipse-temurin:21.0.12_8-jdk-noble
+            image: eclipse-temurin:21.0.13.1_2-jdk-noble
             command:
             - sh
             - /etc/statefulstack/desired-state/check-logins.sh

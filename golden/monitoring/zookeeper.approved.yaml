@@ -400,6 +400,8 @@ spec:
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
+        - name: SERVER_JVMFLAGS
+          value: -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi

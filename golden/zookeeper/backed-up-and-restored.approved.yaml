@@ -1069,6 +1069,8 @@ spec:
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
+        - name: SERVER_JVMFLAGS
+          value: -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi
@@ -1165,6 +1167,8 @@ spec:
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
+        - name: SERVER_JVMFLAGS
+          value: -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi
@@ -1270,6 +1274,8 @@ spec:
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
+        - name: SERVER_JVMFLAGS
+          value: -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 256Mi
@@ -1435,7 +1441,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: zookeeper-first-backup-c77288a3
+  name: zookeeper-first-backup-172a8728
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
@@ -1513,6 +1519,8 @@ spec:
         - backup
         - first
         env:
+        - name: SERVER_JVMFLAGS
+          value: -XX:-UseBASE64Intrinsics
         - name: KUBERNETES_CA
           valueFrom:
             configMapKeyRef:
@@ -1700,6 +1708,8 @@ spec:
             args:
             - backup
             env:
+            - name: SERVER_JVMFLAGS
+              value: -XX:-UseBASE64Intrinsics
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:
@@ -1888,6 +1898,8 @@ spec:
             args:
             - test
             env:
+            - name: SERVER_JVMFLAGS
+              value: -XX:-UseBASE64Intrinsics
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:

@@ -361,6 +361,8 @@ spec:
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
+        - name: SERVER_JVMFLAGS
+          value: -XX:-UseBASE64Intrinsics
         - name: ZOO_DATA_DIR
           value: /data/data
         - name: ZOO_CONF_DIR

@@ -387,7 +387,7 @@ data:
       failed=0 claims=()
       : >/dev/termination-log
       # shellcheck disable=SC2086 # It holds several options.
-      coproc CLI { exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 $CLIENT_JVMFLAGS -cp "$classes" \
+      coproc CLI { exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UseBASE64Intrinsics $CLIENT_JVMFLAGS -cp "$classes" \
         org.apache.zookeeper.ZooKeeperMain -server "$server" 2>&1; }
       exec {commands}>&"${CLI[1]}" {answers}<&"${CLI[0]}"
       trap 'echo quit 2>/dev/null >&"$commands"; wait' EXIT
@@ -641,6 +641,8 @@ spec:
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
+        - name: SERVER_JVMFLAGS
+          value: -XX:-UseBASE64Intrinsics
         - name: CLIENT_JVMFLAGS
           value: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/statefulstack/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Dzookeeper.ssl.keyStore.location=/etc/statefulstack/admin-certificate/tls-combined.pem -Dzookeeper.ssl.keyStore.type=PEM
         - name: ZOO_ADMINSERVER_ENABLED
@@ -762,7 +764,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: zookeeper-reconcile-d310b9b0
+  name: zookeeper-reconcile-8f45e686
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
@@ -796,7 +798,7 @@ spec:
         - name: CLIENT_JVMFLAGS
           value: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/statefulstack/ca/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Dzookeeper.ssl.keyStore.location=/etc/statefulstack/admin-certificate/tls-combined.pem -Dzookeeper.ssl.keyStore.type=PEM
         - name: DESIRED_STATE_CHECKSUM
-          value: eaf7b26a18c3e6c54eb33556e554050f8a0bd5eb3d5cb01c414dad6e223f7321
+          value: "1b7bfc683a235dfb542799171978fe4186473de82895960a5d987761311eeffd"
         resources:
           limits:
             memory: 512Mi

@@ -1,6 +1,8 @@
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.valkey.Valkey;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +24,8 @@ class Versions {
 
     /** Some product has a release every week, so lists without one for this long are a stale copy. */
     private static final int MAX_AGE_DAYS = 31;
+
+    private static final int MAX_ADVISORY_AGE_DAYS = 7;
 
     /** A series in a file of endoflife.date, up to the next one. */
     private static final Pattern SERIES =
@@ -54,7 +58,7 @@ class Versions {
 
     /** The newest image of each supported series of each stack, and the images that monitoring, backups, proxies and Jobs add. */
     private static Set<String> images() throws IOException {
-        Set<String> images = new TreeSet<>();
+        Set<String> images = new TreeSet<>(Set.of(Valkey.PROXY_IMAGE));
         for (Systems.Known system : Systems.WITH_STACKS) {
             images.add(system.defaultImage());
             for (Releases known : system.servers().releases()) {
@@ -66,8 +70,7 @@ class Versions {
         List<Path> files = new ArrayList<>(List.of(
                 Path.of("golden/etcd/backed-up-and-restored.approved.yaml"),
                 Path.of("golden/kafka/topics.approved.yaml"),
-                Path.of("golden/connect/every-option.approved.yaml"),
-                Path.of("golden/valkey/proxies.approved.yaml")));
+                Path.of("golden/connect/every-option.approved.yaml")));
         try (var monitored = Files.newDirectoryStream(Path.of("golden/monitoring"), "*.approved.yaml")) {
             monitored.forEach(files::add);
         }
@@ -90,6 +93,17 @@ class Versions {
         }
         if (Releases.COMPARED.compareTo(oldest) < 0) {
             problems.add("Releases.COMPARED is " + Releases.COMPARED + ": set it to " + today);
+        }
+        if (LocalDate.parse(Advisory.READ).plusDays(MAX_ADVISORY_AGE_DAYS).isBefore(today)) {
+            problems.add("Advisory.READ is " + Advisory.READ
+                    + ": read the advisory pages that src/doc/contributing.md lists, and set it to " + today);
+        }
+        for (Releases known : Systems.releases()) {
+            Releases.Series newest = known.of(known.newest());
+            if (!newest.until().isEmpty() && !LocalDate.parse(newest.until()).isAfter(today)) {
+                problems.add(known.name() + " " + newest + " is the default, and its support ended on " + newest.until()
+                        + ": test and add the next series");
+            }
         }
     }
 

@@ -17,7 +17,7 @@ if [ -d "$members" ]; then
 fi
 
 # A worker exits if its login does not exist yet, and the kubelet would wait longer and longer between attempts.
-until answer=$(JMX_PORT='' KAFKA_OPTS='' KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh --list --topic none \
+until answer=$(JMX_PORT='' KAFKA_OPTS='@{mitigations}' KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh --list --topic none \
   --bootstrap-server '@{kafka}' --command-config "$here/worker.properties" 2>&1); do
   echo "waiting for Kafka: $(grep -m 1 'Error while\|Exception' <<<"$answer" || true)"
   sleep 10

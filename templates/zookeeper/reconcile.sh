@@ -97,7 +97,7 @@ reconcile() (
   failed=0 claims=()
   : >/dev/termination-log
   # shellcheck disable=SC2086 # It holds several options.
-  coproc CLI { exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 $CLIENT_JVMFLAGS -cp "$classes" \
+  coproc CLI { exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 @{mitigations} $CLIENT_JVMFLAGS -cp "$classes" \
     org.apache.zookeeper.ZooKeeperMain -server "$server" 2>&1; }
   exec {commands}>&"${CLI[1]}" {answers}<&"${CLI[0]}"
   trap 'echo quit 2>/dev/null >&"$commands"; wait' EXIT

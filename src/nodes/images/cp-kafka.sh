@@ -23,5 +23,5 @@ without python 'perl*'
 image confluentinc/cp-kafka:7.6.0 "$settings"',"Env":["PATH='"$path"'","LANG=C.UTF-8","KAFKA_ZOOKEEPER_CONNECT=",'"$variables]" \
   java python kafka-3.9
 
-java_21 jre
-image confluentinc/cp-kafka:8.2.0 "$settings"',"Env":['"$temurin,$variables]" jre kafka-4.4
+java_layers 21
+image confluentinc/cp-kafka:8.2.0 "$settings"',"Env":['"$temurin,$variables]" jre-21 kafka-4.4

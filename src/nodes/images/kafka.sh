@@ -3,4 +3,4 @@
 apache_kafka kafka-4.4 kafka-3.9
 
 # The Jobs compile their program in it.
-image eclipse-temurin:21.0.12_8-jdk-noble '"Env":['"${temurin:?}"'],"Cmd":["jshell"]' jdk
+image eclipse-temurin:21.0.13.1_2-jdk-noble '"Env":['"${temurin:?}"'],"Cmd":["jshell"]' jdk-21

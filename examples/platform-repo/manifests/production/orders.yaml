@@ -675,7 +675,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 4096M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 16Gi

@@ -532,7 +532,9 @@ spec:
         - name: KAFKA_JVM_PERFORMANCE_OPTS
           value: -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true
         - name: EXTRA_ARGS
-          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M
+          value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -XX:-UseBASE64Intrinsics
+        - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
+          value: "16777216"
         resources:
           limits:
             memory: 2Gi

@@ -5,14 +5,19 @@
 
 # apache_kafka MODULE...: an image for each module.
 apache_kafka() {
-  local program module
-  java_21 jre
+  local program module java
   busybox alpine
   # The image has procps.
   rm -f alpine/usr/bin/{kill,pgrep,pkill,ps}
   for program in cmp diff gzip nc tar vi wget which; do ln -sf busybox "alpine/usr/bin/$program"; done
-  sed -i '/^appuser:/s#:/home:#:/home/appuser:#' jre/etc/passwd
   for module; do
+    # Source: apache/kafka-site 9889acf1, java4shell-cve-2026-114938.md. The workers stand in for those of the default version.
+    case $module in
+      kafka-3.9 | kafka-4.3) java=21 ;;
+      *) java=25 ;;
+    esac
+    [ -d "jre-$java" ] || java_layers "$java"
+    sed -i '/^appuser:/s#:/home:#:/home/appuser:#' "jre-$java/etc/passwd"
     scripts "$module" apache-kafka
     kafka "$module" "$module" /opt/kafka/libs /opt/kafka/bin/kafka-%.sh /opt/kafka/config /opt/kafka/logs
     cp "$module"/opt/kafka/config/*log4j* "$module"/etc/kafka/docker
@@ -21,6 +26,6 @@ apache_kafka() {
     owned 1000:1000 644 "$module"/opt/kafka/config/*
     owned 1000:0 775 "$module"/{var/lib/kafka{,/data},etc/kafka{,/secrets,/docker}}
     image "apache/kafka:$(jar_version "$module" kafka_2.13)" '"User":"appuser","Env":['"$temurin"'],"Cmd":["/etc/kafka/docker/run"]' \
-      jre alpine "$module"
+      "jre-$java" alpine "$module"
   done
 }

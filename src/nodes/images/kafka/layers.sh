@@ -14,26 +14,26 @@ declare -A kafka_tools=(
   [transactions]=TransactionsCommand
 )
 
-# java_21 LAYER: a whole system with Temurin's paths and a JRE, and the same with a JDK as the layer "jdk". The bootstrap gate uses the
+# java_layers VERSION: the layers jre-VERSION and jdk-VERSION, each a whole system with Temurin's paths. The bootstrap gate uses the
 # file server of this Java.
-java_21() {
-  local home runtime
-  home=/usr/lib/jvm/java-21-openjdk-$(dpkg --print-architecture)
-  debian jdk trixie openjdk-21-jdk-headless
-  quick_java jdk "$home"
-  mkdir -p jdk/opt/java/openjdk/bin
-  mv jdk/usr/local/bin/java jdk/opt/java/openjdk/bin
-  ln -s "$home/bin/keytool" jdk/opt/java/openjdk/bin
-  without jdk 'perl*' 'python*'
+java_layers() {
+  local jdk=jdk-$1 jre=jre-$1 home runtime
+  home=/usr/lib/jvm/java-$1-openjdk-$(dpkg --print-architecture)
+  debian "$jdk" trixie "openjdk-$1-jdk-headless"
+  quick_java "$jdk" "$home"
+  mkdir -p "$jdk/opt/java/openjdk/bin"
+  mv "$jdk/usr/local/bin/java" "$jdk/opt/java/openjdk/bin"
+  ln -s "$home/bin/keytool" "$jdk/opt/java/openjdk/bin"
+  without "$jdk" 'perl*' 'python*'
   runtime=$downloads-jre
-  once "$runtime" link_jre "$PWD/jdk" "$home"
-  rm -r "jdk$home/jmods"
-  cp -al jdk "$1"
-  ln -s "$home/bin/javac" jdk/opt/java/openjdk/bin
-  find "$1$home/bin" -type f ! -name java ! -name keytool -delete
-  rm "$1$home"/lib/{modules,server/*.jsa}
-  cp "$runtime/modules" "$1$home/lib"
-  cp "$runtime/classes.jsa" "$1$home/lib/server"
+  once "$runtime" link_jre "$PWD/$jdk" "$home"
+  rm -r "$jdk$home/jmods"
+  cp -al "$jdk" "$jre"
+  ln -s "$home/bin/javac" "$jdk/opt/java/openjdk/bin"
+  find "$jre$home/bin" -type f ! -name java ! -name keytool -delete
+  rm "$jre$home"/lib/{modules,server/*.jsa}
+  cp "$runtime/modules" "$jre$home/lib"
+  cp "$runtime/classes.jsa" "$jre$home/lib/server"
 }
 
 # link_jre LAYER HOME: the modules without the compiler and the other tools, which even Debian's JRE has, and their class archive.

@@ -1,9 +1,12 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.Advisories;
+import dev.statefulstack.stack.ServerJvm;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +36,9 @@ public final class CassandraImage {
             .series("4.1.12", "")
             .series("5.0.9", "")
             .upgradePath("3.0", "4.0")
-            .upgradePath("4.0", "5.0");
+            .upgradePath("4.0", "5.0")
+            // Earlier images have Java 11: docker-library/cassandra 011007d5, versions.json.
+            .advisory(Advisory.JVM_BASE64.since("5.0"));
 
     /** The image's user and group. Source: docker-library/cassandra, 5.0/Dockerfile. */
     static final long USER = 999;
@@ -64,6 +69,17 @@ public final class CassandraImage {
      */
     public static CassandraImage official(String version) {
         return new CassandraImage(version);
+    }
+
+    /**
+     * Returns the servers' JVM, whose option files select a collector. Source: apache/cassandra conf/jvm17-server.options;
+     * docker-library/cassandra issue 258.
+     */
+    static ServerJvm jvm(Version version) {
+        return new ServerJvm(
+                new Advisories(RELEASES, version),
+                version.major() < 5 ? ServerJvm.CMS : ServerJvm.G1,
+                List.of("JVM_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     }
 
     /** Recognises an image by its last path segment and its tag, or returns null. */

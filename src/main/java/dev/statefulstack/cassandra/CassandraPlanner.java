@@ -20,7 +20,6 @@ import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
-import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -308,7 +307,7 @@ final class CassandraPlanner {
             // nodetool does not get these options. Source: apache/cassandra bin/nodetool.
             options.add(agent.flag());
         }
-        for (String option : settings.options().values(JvmOptions.OPTION)) {
+        for (String option : CassandraImage.jvm(version).options(settings)) {
             options.add(option);
         }
         Map<String, String> config = config(settings);

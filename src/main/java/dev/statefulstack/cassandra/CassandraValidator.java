@@ -8,6 +8,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
 import dev.statefulstack.stack.JvmOptions;
@@ -129,10 +130,14 @@ final class CassandraValidator extends ChecksBase {
         String what = image == null
                 ? "'" + text + "' is not recognised: its path does not end in /cassandra, or it has no tag"
                 : "no version of Cassandra can be read from " + image;
+        Version version = image == null ? null : image.version();
+        if (version != null) {
+            new Advisories(CassandraImage.RELEASES, version).check("Cassandra", settings, report);
+        }
         VERSIONS.check(
                 settings,
                 report,
-                image == null ? null : image.version(),
+                version,
                 CassandraImage.FIRST_WITH_SETTINGS,
                 bitnami
                         ? "'" + text + "' is a Bitnami image, which has a different user, directories and variables"
@@ -205,6 +210,7 @@ final class CassandraValidator extends ChecksBase {
         for (Setting<String> setting : settings.options().given(JvmOptions.OPTION)) {
             jvmOption(setting, setting.get());
         }
+        JvmOptions.checkOneCollector(settings, report);
     }
 
     private void config(Setting<KeyValue> setting, KeyValue line) {

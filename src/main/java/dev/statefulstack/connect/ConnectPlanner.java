@@ -18,7 +18,6 @@ import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Connections;
-import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -60,15 +59,18 @@ record ConnectPlanner(Settings settings) {
             ports.add(agent.port());
             storage = agent.addTo(storage);
         }
-        Version version = Objects.requireNonNull(
-                Objects.requireNonNull(settings.imageReference()).version());
         Plan plan = settings.plan(
                         Kafka.CONNECT,
-                        version.text(),
+                        version().text(),
                         Group.stateful(identity(), ports, container(agent), storage, lifecycle(mode)))
                 .withRollingConfig(config, config.checksum())
                 .withCertificates(mode.acceptsHttps() ? List.of(certificate()) : List.of());
         return agent == null ? plan : plan.withConfig(agent.config());
+    }
+
+    private Version version() {
+        return Objects.requireNonNull(
+                Objects.requireNonNull(settings.imageReference()).version());
     }
 
     Identity identity() {
@@ -99,6 +101,8 @@ record ConnectPlanner(Settings settings) {
                         .fill(
                                 "members",
                                 SecurePaths.MEMBERS,
+                                "mitigations",
+                                Kafka.jvm(version()).advisories().jvmOptions(),
                                 "stores",
                                 WorkerConfig.STORES,
                                 "kafka",
@@ -127,7 +131,7 @@ record ConnectPlanner(Settings settings) {
         if (agent != null) {
             options.add(agent.flag());
         }
-        options.addAll(settings.options().values(JvmOptions.OPTION));
+        options.addAll(Kafka.jvm(version()).options(settings));
         List<Env> env = new ArrayList<>(List.of(
                 Env.podName(),
                 Env.of("KAFKA_HEAP_OPTS", "-Xmx" + (heap(settings) >> 20) + "m"),

@@ -13,6 +13,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ImageVersions;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
@@ -151,6 +152,10 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
             if (known != null) {
                 new ImageVersions(last, new ImageVersions.Rules(IMAGE, UNTESTED, UNTESTED), known)
                         .check(settings, report, version, known.first());
+            }
+            if (!system.releases().isEmpty()) {
+                // An image with another name, such as patroni, has the same server as the default one.
+                new Advisories(known == null ? system.releases().get(0) : known, version).check(last, settings, report);
             }
         }
     }

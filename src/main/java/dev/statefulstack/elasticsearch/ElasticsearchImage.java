@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Storage;
@@ -28,7 +29,9 @@ public final class ElasticsearchImage {
             .series("9.5.7", "")
             .upgradePath("7.17", "8.0")
             .upgradePath("8.18", "9.0")
-            .upgradePath("8.19", "9.1");
+            .upgradePath("8.19", "9.1")
+            // Only a third party reports the fixed JVM.
+            .advisory(Advisory.JVM_BASE64.fixedIn("9.5.7"));
 
     /** The oldest version whose settings and security defaults this package supports. */
     static final Version FIRST = RELEASES.first();

@@ -18,8 +18,9 @@ import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
-import dev.statefulstack.stack.JvmOptions;
+import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.ServerJvm;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -286,8 +287,11 @@ final class ElasticsearchPlanner {
         String more = settings.options().find(ElasticsearchOptions.JVM_OPTIONS);
         String options =
                 set.heap() + " " + ElasticsearchImage.GC_LOG + " " + Storage.Scratch.NO_HEAP_DUMP + backup.jvmOptions();
-        StringJoiner all = new StringJoiner(" ").add(more == null ? options : options + " " + more);
-        settings.options().values(JvmOptions.OPTION).forEach(all::add);
+        StringJoiner all = new StringJoiner(" ").add(options);
+        // The image selects G1. Source: elastic/elasticsearch distribution/src/config/jvm.options.
+        new ServerJvm(new Advisories(ElasticsearchImage.RELEASES, version), ServerJvm.G1, List.of())
+                .options(settings, more == null ? List.of() : List.of(more))
+                .forEach(all::add);
         env.add(Env.of("ES_JAVA_OPTS", all.toString()));
         for (Map.Entry<String, String> line : config().entrySet()) {
             env.add(Env.of(line.getKey(), line.getValue()));

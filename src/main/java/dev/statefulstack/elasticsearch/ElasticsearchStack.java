@@ -22,6 +22,8 @@ import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -518,6 +520,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected void check(Settings settings, Report report) {
+        ElasticsearchImage image = ElasticsearchPlanner.image(settings);
+        Version version = image == null ? null : image.version();
+        if (version != null) {
+            new Advisories(ElasticsearchImage.RELEASES, version).check("Elasticsearch", settings, report);
+        }
         JvmOptions.check(settings, report, "call .heap(size) or .memory(size)");
         new ElasticsearchValidator(settings, report).run();
     }

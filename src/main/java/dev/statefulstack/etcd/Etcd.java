@@ -17,6 +17,7 @@ import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
@@ -34,7 +35,14 @@ public final class Etcd {
             .series("3.6.17", "")
             .upgradePath("3.4", "3.5")
             .upgradePath("3.5.32", "3.6")
-            .upgradePath("3.6.11", "3.7");
+            .upgradePath("3.6.11", "3.7")
+            // etcd's changelog.
+            .advisory(Advisory.of("GHSA-xg4h-6gfc-h4m8", "a user can watch keys without permission")
+                    .since("3.6")
+                    .fixedIn("3.6.14"))
+            .advisory(Advisory.of("GHSA-6vch-q96h-7gc3", "a client can exhaust a member's resources")
+                    .since("3.6")
+                    .fixedIn("3.6.14"));
 
     /** The image has neither a shell nor tar, so a snapshot file could not be copied out of the pod. */
     private static final String SNAPSHOT =

@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 @Internal
 public final class AdminProgram {
     /** Java 21 is the newest long-term release on which the older clients can use SASL. */
-    static final String JDK = "eclipse-temurin:21.0.12_8-jdk-noble";
+    static final String JDK = "eclipse-temurin:21.0.13.1_2-jdk-noble";
 
     private static final String LAUNCHER = "run.sh";
     private static final String LIBRARIES = "/opt/statefulstack/kafka-client";
@@ -32,7 +33,11 @@ public final class AdminProgram {
     /** Returns the launcher and the sources of these classes, by file name. */
     public static Map<String, String> files(String... classes) {
         Map<String, String> files = new TreeMap<>();
-        files.put(LAUNCHER, Template.load("kafka/admin/" + LAUNCHER).fill());
+        // The default JDK has the fix, but that of jdkImage may not.
+        files.put(
+                LAUNCHER,
+                Template.load("kafka/admin/" + LAUNCHER)
+                        .fill("mitigations", String.valueOf(Advisory.JVM_BASE64.mitigation())));
         for (String name : classes) {
             files.put(
                     name + ".java",

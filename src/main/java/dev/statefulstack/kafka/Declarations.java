@@ -4,6 +4,7 @@ import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Security;
+import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -61,6 +62,11 @@ final class Declarations {
             if (!isSmall || !TopicKeys.dependsOnSize(line.key())) {
                 all.addConfig(line.topic(), line.key(), TopicKeys.canonical(line.key(), line.value()));
             }
+        }
+        KafkaImage image = all.configs.isEmpty() ? null : KafkaPlanner.image(settings);
+        Version version = image == null ? null : image.kafka();
+        if (version != null) {
+            all.configs.values().forEach(new BrokerLimits(settings, version)::addTo);
         }
         for (KafkaOptions.Quota quota : options.values(KafkaOptions.QUOTA)) {
             String value = String.valueOf(Quantities.parseBytes(quota.value()));

@@ -10,6 +10,9 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.Advisories;
+import dev.statefulstack.stack.ServerJvm;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +98,14 @@ public final class Kafka {
             .changes(new KafkaChange());
 
     private Kafka() {}
+
+    /** Returns the JVM of a server or a Connect worker. Both the stack's options and {@code kafka-run-class.sh} select G1. */
+    public static ServerJvm jvm(Version version) {
+        return new ServerJvm(
+                new Advisories(KafkaImage.RELEASES, version),
+                ServerJvm.G1,
+                List.of("KAFKA_OPTS", KafkaConfig.PERFORMANCE_OPTIONS, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+    }
 
     /** One Service, named after the stack, leads to all brokers. A StatefulSet with a component has it in its name. */
     private static List<String> clientServices(Workload set, String group) {

@@ -4,7 +4,6 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.PeerExpression;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Version;
-import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 import java.util.LinkedHashMap;
@@ -179,6 +178,9 @@ final class KafkaEnvironment {
     /** Sorted by key, so that reordering calls does not restart the pods. */
     private Map<String, String> config() {
         Map<String, String> config = new TreeMap<>();
+        if (nodes.kind().isBroker()) {
+            config.putAll(new BrokerLimits(settings, version).ofBrokers());
+        }
         for (KeyValue line : settings.options().values(KafkaOptions.CONFIG)) {
             config.put(line.key(), line.value());
         }
@@ -231,8 +233,9 @@ final class KafkaEnvironment {
         if (nodes.metrics() != null) {
             all.add(nodes.metrics().flag());
         }
-        settings.options().values(KafkaOptions.ARGUMENTS).forEach(all::add);
-        settings.options().values(JvmOptions.OPTION).forEach(all::add);
+        Kafka.jvm(version)
+                .options(settings, settings.options().values(KafkaOptions.ARGUMENTS))
+                .forEach(all::add);
         return all.toString();
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
@@ -23,7 +24,15 @@ public final class KafkaImage {
             .series("4.2.2", "")
             .series("4.3.2", "")
             .series("4.4.0", "")
-            .upgradePath("3.3", "4.0");
+            .upgradePath("3.3", "4.0")
+            .advisory(Advisory.JVM_BASE64)
+            // CVEProject/cvelistV5 df134661.
+            .advisory(Advisory.of("CVE-2026-112375", "a login without ACLs can read a broker's files")
+                    .fixedIn("4.2.2", "4.3.2", "4.4.0"))
+            // CVEProject/cvelistV5 17da9939. Nine threads decompress, so they need at most 144 MiB of the heap.
+            .advisory(Advisory.of("CVE-2026-114349", "one request of a producer can stop a broker")
+                    .fixedIn("4.2.2", "4.3.2", "4.4.0")
+                    .mitigatedBy(new Advisory.Limit(BrokerLimits.DECOMPRESSED, 16 << 20)));
 
     /** Confluent Platform 7.x contains Kafka 3.x, and 8.x contains 4.x. Source: Confluent, supported versions. */
     private static final int PLATFORM_AHEAD = 4;

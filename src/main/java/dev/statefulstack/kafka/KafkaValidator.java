@@ -14,6 +14,8 @@ import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
 import dev.statefulstack.stack.Option;
@@ -229,6 +231,11 @@ final class KafkaValidator extends ChecksBase {
 
     private void image() {
         String text = settings.imageText();
+        // Confluent has its own patch releases, which Apache's advisories do not list.
+        Version apache = image != null && image.contract().equals(ImageFamily.APACHE) ? image.kafka() : null;
+        if (apache != null && apache.isAtLeast(ImageFamily.APACHE.first())) {
+            new Advisories(KafkaImage.RELEASES, apache).check("Kafka", settings, report);
+        }
         VERSIONS.check(
                 settings,
                 report,

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The release series of an image: their latest versions, their end-of-life dates, and the supported upgrade paths.
+ * The release series of an image: their latest versions, their end-of-life dates, the supported upgrade paths, and the advisories.
  *
  * @param image the image name, with {@code %s} for the version
  * @param product the product's name on endoflife.date, the source of the series
@@ -17,13 +17,19 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record Releases(
-        String image, String product, Version first, List<Series> series, List<UpgradePath> upgradePaths) {
+        String image,
+        String product,
+        Version first,
+        List<Series> series,
+        List<UpgradePath> upgradePaths,
+        List<Advisory> advisories) {
     /** The date on which support status is evaluated. {@code src/release/versions.sh} reports when to update it. */
     public static final String COMPARED = "2026-12-21";
 
     public Releases {
         series = List.copyOf(series);
         upgradePaths = List.copyOf(upgradePaths);
+        advisories = List.copyOf(advisories);
     }
 
     /**
@@ -42,11 +48,7 @@ public record Releases(
         /** Such as {@code 3.6}. */
         @Override
         public String toString() {
-            return isMajor() ? Integer.toString(newest.major()) : newest.major() + "." + newest.minor();
-        }
-
-        private boolean isMajor() {
-            return newest.text().indexOf('.') == newest.text().lastIndexOf('.');
+            return newest.hasPatch() ? newest.major() + "." + newest.minor() : Integer.toString(newest.major());
         }
     }
 
@@ -55,7 +57,7 @@ public record Releases(
 
     /** Without a series yet. */
     public static Releases of(String image, String product, String first) {
-        return new Releases(image, product, version(first), List.of(), List.of());
+        return new Releases(image, product, version(first), List.of(), List.of(), List.of());
     }
 
     /** Adds a newer series. */
@@ -67,17 +69,24 @@ public record Releases(
     public Releases series(String newest, String until, String ownImage) {
         List<Series> all = new ArrayList<>(series);
         all.add(new Series(version(newest), until, ownImage.replace("%s", newest)));
-        return new Releases(image, product, first, all, upgradePaths);
+        return new Releases(image, product, first, all, upgradePaths, advisories);
     }
 
     /** Declares that upgrading to {@code to} or later requires at least version {@code from}. */
     public Releases upgradePath(String from, String to) {
         List<UpgradePath> all = new ArrayList<>(upgradePaths);
         all.add(new UpgradePath(version(from), version(to)));
-        return new Releases(image, product, first, series, all);
+        return new Releases(image, product, first, series, all, advisories);
     }
 
-    private static Version version(String text) {
+    /** Adds a serious vulnerability. */
+    public Releases advisory(Advisory advisory) {
+        List<Advisory> all = new ArrayList<>(advisories);
+        all.add(advisory);
+        return new Releases(image, product, first, series, upgradePaths, all);
+    }
+
+    static Version version(String text) {
         return Objects.requireNonNull(Version.parse(text), text);
     }
 
@@ -99,8 +108,7 @@ public record Releases(
     /** The series of the version; null where it is not in the list. */
     public @Nullable Series of(Version version) {
         for (Series each : series) {
-            if (each.newest().major() == version.major()
-                    && (each.isMajor() || each.newest().minor() == version.minor())) {
+            if (each.newest().sharesSeriesWith(version)) {
                 return each;
             }
         }

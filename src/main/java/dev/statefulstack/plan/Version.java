@@ -44,6 +44,16 @@ public record Version(int major, int minor, int patch, String text) {
         return major > tested.major || (major == tested.major && minor > tested.minor);
     }
 
+    /** Returns whether the text has three parts, unlike PostgreSQL's {@code 18.7} or the floating tag {@code 8.2}. */
+    public boolean hasPatch() {
+        return text.indexOf('.') != text.lastIndexOf('.');
+    }
+
+    /** Returns whether another version is in the series of this release: only the last part of this text may differ. */
+    boolean sharesSeriesWith(Version other) {
+        return major == other.major && (!hasPatch() || minor == other.minor);
+    }
+
     @Override
     public String toString() {
         return text;

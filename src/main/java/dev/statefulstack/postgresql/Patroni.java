@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Labels;
@@ -51,7 +52,10 @@ public final class Patroni {
             .series("15.20", "2027-11-11", "timescale/timescaledb-ha:pg%s-ts2.28.3-oss")
             .series("16.16", "2028-11-09")
             .series("17.12", "2029-11-08")
-            .series("18.7", "2030-11-14");
+            .series("18.7", "2030-11-14")
+            // CVEProject/cvelistV5 02c5faef.
+            .advisory(Advisory.of("CVE-2026-116331", "a login that creates objects can run code on the server")
+                    .fixedIn("15.20", "16.16", "17.12", "18.7"));
 
     public static final SystemSpec SPEC = SystemSpec.of("postgresql", "timescaledb-ha", "patroni")
             .titles("PostgreSQL")

@@ -18,6 +18,7 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -49,13 +50,18 @@ public final class RabbitMq {
             .series("4.0.9", "2025-04-15")
             .series("4.1.8", "2026-01-30")
             .series("4.2.9", "2026-07-31")
-            .series("4.3.8", "")
+            // 4.4 has run in no test, and the scripts call internal functions of the server.
+            .series("4.3.8", "2027-01-31")
             .upgradePath("3.9", "3.10")
             .upgradePath("3.10", "3.11")
             .upgradePath("3.11.18", "3.12")
             .upgradePath("3.12", "3.13")
             .upgradePath("3.13", "4.0")
-            .upgradePath("4.2", "4.3");
+            .upgradePath("4.2", "4.3")
+            // CVEProject/cvelistV5 3ba26c14. Third parties report that earlier series are not affected.
+            .advisory(Advisory.of("CVE-2026-67419", "a login can stall routing with a topic binding")
+                    .since("4.3")
+                    .fixedIn("4.3.5"));
 
     public static final SystemSpec SPEC = SystemSpec.of("rabbitmq")
             .titles("RabbitMQ")

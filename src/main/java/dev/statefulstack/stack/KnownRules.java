@@ -39,6 +39,7 @@ public final class KnownRules {
                 ReleaseValidator.class,
                 ExtraEnv.class,
                 ImageVersions.class,
+                Advisories.class,
                 Edits.class,
                 PodValidator.class,
                 Stop.class,

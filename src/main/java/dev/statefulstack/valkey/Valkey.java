@@ -14,6 +14,7 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -64,14 +65,27 @@ public final class Valkey {
             .series("8.0.13", "2027-09-15")
             .series("8.1.12", "2030-03-31")
             .series("9.0.8", "2028-10-21")
-            .series("9.1.4", "");
+            .series("9.1.4", "")
+            // Valkey's release notes, as third parties quote them.
+            .advisory(Advisory.of("GHSA-fq2f-crmw-q97r", "use-after-free without authentication")
+                    .since("9.1")
+                    .fixedIn("9.1.2"))
+            .advisory(Advisory.of("CVE-2026-130822", "use-after-free in client eviction")
+                    .onlyWith("maxmemory-clients")
+                    .fixedIn("7.2.16", "8.0.13", "8.1.12", "9.0.8", "9.1.4"));
 
     static final Releases REDIS_RELEASES = Releases.of("redis:%s", "redis", "7.0")
             .series("7.0.15", "2024-07-29")
             .series("7.2.17", "2029-12-01")
             .series("7.4.12", "2029-12-01")
             .series("8.0.6", "2026-12-01")
-            .series("8.2.11", "2030-09-01");
+            .series("8.2.11", "2030-09-01")
+            // docker-library/official-images pull request 22312, and third parties for 7.x.
+            .advisory(Advisory.of("several advisories of 2026", "memory corruption and ACL bypasses")
+                    .fixedIn("7.2.16", "7.4.11", "8.2.10"));
+
+    /** The recommended image of the proxies. It names a patch release, because nodes keep old builds of a floating tag. */
+    public static final String PROXY_IMAGE = "haproxy:3.2.27";
 
     public static final SystemSpec SPEC = spec("valkey", "valkey", "redis");
 

@@ -65,8 +65,8 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
                     + " .config(\"rename-command\", \"FLUSHALL \\\"\\\"\") for each");
             calls.note(
                     "lines of commonConfiguration: add each with .config(key, value), except those with a path in /opt/bitnami");
-            calls.note(
-                    "a Service for the primary: call .proxy(\"haproxy:3.2\") for clients that do not support Sentinel");
+            calls.note("a Service for the primary: call .proxy(\"" + Valkey.PROXY_IMAGE
+                    + "\") for clients that do not support Sentinel");
             if (Nodes.named(main.set().containers(), "metrics") != null) {
                 calls.note("metrics: call .metrics(\"" + ValkeySignals.EXPORTER + "\")");
             }

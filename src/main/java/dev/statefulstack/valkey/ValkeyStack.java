@@ -149,7 +149,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
      * Adds two HAProxy pods that route connections to the primary, for clients that do not support Sentinel.
      * {@link #clientView} then returns their address.
      *
-     * @param image an official HAProxy image, such as {@code haproxy:3.2}
+     * @param image an official HAProxy image, such as {@code haproxy:3.2.27}
      */
     public ValkeyStack proxy(String image) {
         return set(PROXY, image);

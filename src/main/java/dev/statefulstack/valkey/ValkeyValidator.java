@@ -79,7 +79,7 @@ final class ValkeyValidator extends ChecksBase {
         Options options = settings.options();
         options.given(ValkeyStack.CONFIG).forEach(this::line);
         for (Setting<String> proxy : options.given(ValkeyStack.PROXY)) {
-            helper(proxy, "haproxy", "haproxy:3.2");
+            helper(proxy, "haproxy", Valkey.PROXY_IMAGE);
             if (settings.replicas() == 1) {
                 reportNoEffect(proxy, "clients connect to the single server", "remove the call");
             }

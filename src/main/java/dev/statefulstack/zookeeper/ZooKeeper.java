@@ -15,6 +15,7 @@ import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.systems.system.Probes;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import java.util.List;
@@ -28,6 +29,18 @@ public final class ZooKeeper {
 
     /** Matches a probe that passes only with a quorum. */
     private static final Pattern HAS_LEADER = Pattern.compile("Mode|zkServer\\.sh status");
+
+    static final Releases RELEASES = Releases.of("zookeeper:%s", "zookeeper", "3.9")
+            .series("3.9.7", "")
+            // Earlier images may have Java 8.
+            .advisory(Advisory.JVM_BASE64.since("3.7"))
+            // Apache's announcements of November 2026.
+            .advisory(Advisory.of("CVE-2026-100300", "invalid quota data keeps a server from starting")
+                    .fixedIn("3.8.8", "3.9.7"))
+            .advisory(Advisory.of("CVE-2026-100302", "a small multi-read can stop a server")
+                    .fixedIn("3.8.8", "3.9.7"))
+            .advisory(Advisory.of("CVE-2026-115448", "deeply nested znodes keep a server from starting")
+                    .fixedIn("3.8.8", "3.9.7"));
 
     public static final SystemSpec SPEC = SystemSpec.of("zookeeper")
             .titles("ZooKeeper")
@@ -45,7 +58,7 @@ public final class ZooKeeper {
             .health(ZooKeeper::health)
             .administration(new ZooKeeperAdministration())
             .credentials(ZooKeeperTls::credentials)
-            .releases(Releases.of("zookeeper:%s", "zookeeper", "3.9").series("3.9.7", ""))
+            .releases(RELEASES)
             .data("/data", "DATA_DIR", "dataDir")
             // The AdminServer.
             .ports(8080)

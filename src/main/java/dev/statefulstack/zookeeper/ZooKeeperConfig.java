@@ -1,9 +1,13 @@
 package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
+import dev.statefulstack.stack.ServerJvm;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +28,10 @@ record ZooKeeperConfig(Settings settings) {
 
     /** Unlike {@code JVMFLAGS}, it does not reach {@code zkCli.sh}. */
     private static final String JVM_FLAGS = "SERVER_JVMFLAGS";
+
+    /** The variables that reach the server's JVM. */
+    private static final List<String> JVM_VARIABLES =
+            List.of(JVM_FLAGS, "JVMFLAGS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS");
 
     /** The Prometheus metrics provider, which listens on port 7000. Source: ZooKeeper Monitor Guide. */
     private static final String METRICS =
@@ -47,19 +55,35 @@ record ZooKeeperConfig(Settings settings) {
             String name = variableOf(key);
             variables.put(name, name.equals(ZooKeeper.EXTRA) ? variables.get(name) + " " + key + "=" + value : value);
         });
-        List<String> flags = settings.options().values(JvmOptions.OPTION);
+        List<String> flags = new ServerJvm(advisories(), null, JVM_VARIABLES).options(settings);
         if (!flags.isEmpty()) {
-            variables.put(JVM_FLAGS, String.join(" ", flags));
+            variables.put(jvmVariable(), String.join(" ", flags));
         }
         return variables;
     }
 
-    /** Returns the servers' limit for the size of a znode, without which another server could not load their data. */
+    /** Returns the first variable for JVM options that the user does not set. */
+    private String jvmVariable() {
+        List<String> free = new ArrayList<>(JVM_VARIABLES);
+        settings.envSettings().forEach(call -> free.remove(call.get().name()));
+        return free.isEmpty() ? JVM_FLAGS : free.get(0);
+    }
+
+    /** Returns the image's advisories. An image without a version gets the mitigations of the oldest supported one. */
+    Advisories advisories() {
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        return new Advisories(ZooKeeper.RELEASES, version == null ? ZooKeeper.RELEASES.first() : version);
+    }
+
+    /** Returns the mitigations, and the servers' limit for the size of a znode, without which another server could not load their data. */
     List<Env> variablesOfRestoreTest() {
-        List<String> limits = settings.options().values(JvmOptions.OPTION).stream()
+        List<String> flags = new ArrayList<>();
+        advisories().jvmFlags().forEach(flag -> flags.add(flag.toString()));
+        settings.options().values(JvmOptions.OPTION).stream()
                 .filter(flag -> flag.startsWith("-Djute.maxbuffer="))
-                .toList();
-        return limits.isEmpty() ? List.of() : List.of(Env.of(JVM_FLAGS, String.join(" ", limits)));
+                .forEach(flags::add);
+        return flags.isEmpty() ? List.of() : List.of(Env.of(JVM_FLAGS, String.join(" ", flags)));
     }
 
     /** Returns the user's value of a setting, or null. */

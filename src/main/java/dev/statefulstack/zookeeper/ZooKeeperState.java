@@ -55,6 +55,8 @@ final class ZooKeeperState {
                         .fill(
                                 "server",
                                 settings.dns().service(settings.name()) + ":" + ZooKeeperTls.CLIENT_PORT,
+                                "mitigations",
+                                new ZooKeeperConfig(settings).advisories().jvmOptions(),
                                 "enforced",
                                 Boolean.toString(tls.mode().clientAuth() == ZooKeeperSecurityMode.ClientAuth.NEED),
                                 "ledger",

@@ -399,7 +399,9 @@ public final class Fabric8Baseline {
         env.add(text(
                 "EXTRA_ARGS",
                 "-name kafkaServer -XX:+ExitOnOutOfMemoryError"
-                        + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"));
+                        + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"
+                        + " -XX:-UseBASE64Intrinsics"));
+        env.add(text("KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES", "16777216"));
         return env;
     }
 

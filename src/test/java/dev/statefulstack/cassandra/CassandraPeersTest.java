@@ -45,7 +45,9 @@ class CassandraPeersTest {
         expected.put("MAX_HEAP_SIZE", "4096M");
         expected.put("HEAP_NEWSIZE", "100M");
         expected.put("MAX_DIRECT_MEMORY_SIZE", "2048M");
-        expected.put("JVM_EXTRA_OPTS", "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true");
+        expected.put(
+                "JVM_EXTRA_OPTS",
+                "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics");
 
         assertThat(env(THREE, "cassandra")).containsExactlyEntriesOf(expected);
     }

@@ -49,7 +49,9 @@ class CassandraValuesTest {
         assertThat(GOOD.yaml()).contains("min_repair_interval: 5d");
         assertThat(without.yaml()).doesNotContain("repair_interval");
         assertThat(env(without))
-                .containsEntry("JVM_EXTRA_OPTS", "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true");
+                .containsEntry(
+                        "JVM_EXTRA_OPTS",
+                        "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics");
         assertThat(GOOD.image("cassandra:5.0.7").yaml()).doesNotContain("repair");
     }
 

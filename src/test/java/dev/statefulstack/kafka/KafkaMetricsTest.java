@@ -55,11 +55,11 @@ class KafkaMetricsTest {
                                     + (image.startsWith("apache") ? "/opt/kafka/logs" : "/var/log/kafka")
                                     + "/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"
                                     + " -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent.jar"
-                                    + "=9404:/etc/statefulstack/metrics/metrics.yaml")
+                                    + "=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics")
                     .containsEntry("KAFKA_OPTS", "-Dmine=1");
         }
         // The makers no longer mend old versions, which has nothing to do with the agent.
-        assertThat(stack.findings()).extracting(Finding::id).isSubsetOf("image-series-over");
+        assertThat(stack.findings()).extracting(Finding::id).isSubsetOf("image-series-over", "image-vulnerable");
     }
 
     @Test
@@ -102,7 +102,7 @@ class KafkaMetricsTest {
         StatefulSet set = only(stack, StatefulSet.class);
         assertThat(set.getSpec().getTemplate().getSpec().getInitContainers()).isEmpty();
         assertThat(env(set).get("EXTRA_ARGS"))
-                .endsWith(" -javaagent:/usr/share/java/cp-base-new/jmx_prometheus_javaagent-0.18.0.jar"
+                .contains(" -javaagent:/usr/share/java/cp-base-new/jmx_prometheus_javaagent-0.18.0.jar"
                         + "=9404:/etc/statefulstack/metrics/metrics.yaml");
     }
 

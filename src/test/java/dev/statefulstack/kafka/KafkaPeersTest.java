@@ -61,7 +61,9 @@ class KafkaPeersTest {
         expected.put(
                 "EXTRA_ARGS",
                 "-name kafkaServer -XX:+ExitOnOutOfMemoryError"
-                        + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M");
+                        + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"
+                        + " -XX:-UseBASE64Intrinsics");
+        expected.put("KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES", "16777216");
 
         assertThat(env(THREE)).containsExactlyEntriesOf(expected);
     }

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kube.Field;
 import dev.statefulstack.monitoring.MonitoringGoldenTest;
 import dev.statefulstack.pages.Javadocs.Method;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Prometheus;
@@ -66,6 +67,7 @@ final class MadeParts {
                 case "methods" -> methodTable("method", "returns", methods(about));
                 case "defaults" -> defaults();
                 case "versions" -> versions();
+                case "advisories" -> advisories();
                 case "alerts" -> alerts();
                 case "effects" -> effects();
                 case "imports" -> imports();
@@ -236,12 +238,37 @@ final class MadeParts {
         };
     }
 
+    private static Releases releases(Systems.Known system) {
+        String image = Objects.requireNonNull(ImageReference.parse(system.defaultImage()))
+                .lastSegment();
+        return Objects.requireNonNull(system.servers().releases(image));
+    }
+
+    private static String advisories() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Systems.Known system : Systems.WITH_STACKS) {
+            for (Advisory each : releases(system).advisories()) {
+                StringJoiner fixed = new StringJoiner(", ").setEmptyValue("no known tag");
+                each.fixed().forEach(version -> fixed.add(version.toString()));
+                rows.add(List.of(
+                        title(system.name()) + (each.since() == null ? "" : " " + each.since() + "+"),
+                        each.id() + ": " + each.impact()
+                                + (each.precondition().isEmpty() ? "" : ", only with `" + each.precondition() + "`"),
+                        fixed.toString(),
+                        each.mitigation() == null
+                                ? "none"
+                                : "`" + each.mitigation() + "`"
+                                        + (each.mitigation() instanceof Advisory.Limit ? ", in fixed versions" : "")));
+            }
+        }
+        return table(List.of("system", "advisory", "fixed in", "generated mitigation"), rows)
+                + "\nThe advisories were read on " + Advisory.READ + ".\n";
+    }
+
     private static String versions() {
         List<List<String>> rows = new ArrayList<>();
         for (Systems.Known system : Systems.WITH_STACKS) {
-            String image = Objects.requireNonNull(ImageReference.parse(system.defaultImage()))
-                    .lastSegment();
-            Releases known = Objects.requireNonNull(system.servers().releases(image));
+            Releases known = releases(system);
             String first = known.first().toString();
             String last = known.series().get(known.series().size() - 1).toString();
             StringJoiner maintained = new StringJoiner(", ");

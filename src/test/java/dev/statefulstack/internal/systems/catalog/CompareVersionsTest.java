@@ -3,7 +3,9 @@ package dev.statefulstack.internal.systems.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Releases;
+import dev.statefulstack.valkey.Valkey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -104,6 +106,14 @@ class CompareVersionsTest {
     }
 
     @Test
+    void unreadAdvisoriesAndAnUnsupportedDefaultAreRefused() throws Exception {
+        write();
+        assertThat(run(1, lists.toString(), "2099-01-01"))
+                .contains("Advisory.READ is " + Advisory.READ + ": read the advisory pages")
+                .containsPattern("rabbitmq [\\d.]+ is the default, and its support ended on ");
+    }
+
+    @Test
     void theImagesToPullIncludeDefaultsOlderSeriesAndExporters() throws Exception {
         String images = run(0, "--images");
         assertThat(images.lines())
@@ -117,7 +127,7 @@ class CompareVersionsTest {
                         "strimzi/kafka:",
                         "restic/restic:",
                         "busybox:",
-                        "haproxy:")
+                        Valkey.PROXY_IMAGE)
                 .doesNotContain("example.com");
     }
 }
