@@ -23,6 +23,11 @@ record Extension(String database, String name) {
 
     /** Returns the libraries that the server must load at its start, in order. */
     List<String> libraries() {
+        return librariesOf(name);
+    }
+
+    /** Returns the {@link #libraries} of the extension with this name. */
+    static List<String> librariesOf(String name) {
         return switch (name) {
             case "pg_stat_kcache" -> List.of("pg_stat_statements", name);
             case "pldbgapi" -> List.of("plugin_debugger");

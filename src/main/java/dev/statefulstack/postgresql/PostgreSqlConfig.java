@@ -15,6 +15,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -235,6 +236,11 @@ final class PostgreSqlConfig {
         // Even if empty: the default image would load Timescale's extensions, and no other image could then start.
         all.put(Extension.PRELOAD, Extension.preloaded(options));
         return all;
+    }
+
+    /** Returns a parameter's name in lower case. PostgreSQL ignores the case, so checks and overrides must see one spelling. */
+    static @Nullable String canonicalName(@Nullable String parameter) {
+        return parameter == null ? null : parameter.toLowerCase(Locale.ROOT);
     }
 
     /** Returns the parameters of {@code config}. */

@@ -299,12 +299,13 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
 
     /** Sets a {@code postgresql.conf} parameter, overriding a computed or earlier value. Write the value without quotes. */
     public PostgreSqlStack config(String key, String value) {
-        return put(CONFIG, entry(key, value), key, value);
+        String name = PostgreSqlConfig.canonicalName(key);
+        return put(CONFIG, entry(name, value), name, value);
     }
 
     /** Removes a setting that {@link #config} added. */
     public PostgreSqlStack withoutConfig(String key) {
-        return unset(CONFIG, key, "withoutConfig");
+        return unset(CONFIG, PostgreSqlConfig.canonicalName(key), "withoutConfig");
     }
 
     /**
@@ -549,6 +550,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
                 PostgreSqlSecurityValidator.class,
                 HbaValidator.class,
                 ExtensionValidator.class,
+                PreloadValidator.class,
                 PoolerValidator.class,
                 SlotValidator.class,
                 SettingRules.class));
@@ -562,6 +564,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
         new PostgreSqlSecurityValidator(settings, report).run();
         new HbaValidator(settings, report).run();
         new ExtensionValidator(settings, report).run();
+        new PreloadValidator(settings, report).run();
         new PoolerValidator(settings, report).run();
         new ContentValidator(settings, report).run();
         new SlotValidator(settings, report).run();

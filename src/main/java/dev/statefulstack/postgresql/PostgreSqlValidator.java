@@ -108,7 +108,7 @@ final class PostgreSqlValidator extends ChecksBase {
             add(
                     ILLEGAL,
                     line,
-                    "the name must be in lower case, and the value on one line",
+                    "the name must be an identifier, and the value on one line",
                     "write a parameter such as \"work_mem\", \"16MB\"");
         } else if (key.matches(COMPUTED)) {
             add(

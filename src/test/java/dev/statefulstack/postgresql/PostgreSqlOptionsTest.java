@@ -19,7 +19,20 @@ class PostgreSqlOptionsTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                Arguments.of(SHOP.config("work mem", "1"), "lower case"),
+                Arguments.of(SHOP.config("work mem", "1"), "an identifier"),
+                Arguments.of(SHOP.config("Listen_Addresses", "*"), "is set by the stack"),
+                Arguments.of(SHOP.config("MAX_CONNECTIONS", "many"), "at least 25"),
+                Arguments.of(SHOP.synchronousReplication().config("Fsync", "off"), "it undoes"),
+                Arguments.of(
+                        SHOP.config("pgAudit.log", "ddl").config("pgaudit.role", "auditor"),
+                        ".extension(database, \"pgaudit\")"),
+                Arguments.of(SHOP.config("cron.timezone", "UTC"), ".extension(database, \"pg_cron\")"),
+                Arguments.of(
+                        SHOP.config("session_preload_libraries", "pgaudit").config("pgaudit.log", "ddl"),
+                        "pgaudit is not loaded"),
+                Arguments.of(
+                        SHOP.config("shared_preload_libraries", "pgaudit").config("auto_explain.log_min_duration", "0"),
+                        "\"pgaudit,auto_explain\""),
                 Arguments.of(SHOP.config("work_mem", "1\nfsync=off"), "one line"),
                 Arguments.of(SHOP.config("work_mem", "16Mi"), "write 16MB"),
                 Arguments.of(SHOP.config("timezone", "'UTC'"), "quotes"),
@@ -108,6 +121,7 @@ class PostgreSqlOptionsTest {
     void whatPeopleWriteHasNoFinding() {
         assertThat(SHOP.replicas(2)
                         .image("example.com/patroni:18.99")
+                        .config("shared_preload_libraries", "pg_stat_statements")
                         .config("pg_stat_statements.max", "100")
                         .hba("host all reports all reject")
                         .hba("host all all 192.168.0.0/16 reject")
@@ -116,6 +130,39 @@ class PostgreSqlOptionsTest {
                         .hba("host all all all reject")
                         .findings())
                 .isEmpty();
+    }
+
+    static Stream<PostgreSqlStack> effectiveParameters() {
+        PostgreSqlStack secure = SHOP.secure().login("orders");
+        return Stream.of(
+                SHOP.config("TimeZone", "Europe/Paris").config("DateStyle", "ISO, DMY"),
+                secure.extension("orders", "pg_stat_kcache").config("pg_stat_statements.max", "100"),
+                SHOP.config("Shared_Preload_Libraries", "\"/opt/lib/pgaudit.so\"")
+                        .config("pgaudit.log", "ddl"),
+                SHOP.config("session_preload_libraries", "auto_explain").config("auto_explain.log_analyze", "on"),
+                SHOP.config("cron.launch_active_jobs", "off"),
+                SHOP.config("app.tenant", "a")
+                        .config("plpgsql.extra_warnings", "all")
+                        .config("hnsw.ef_search", "80"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("effectiveParameters")
+    void anEffectiveParameterHasNoFinding(PostgreSqlStack stack) {
+        assertThat(stack.findings()).noneMatch(finding -> finding.toString().contains(".config("));
+    }
+
+    @Test
+    void allSpellingsOfANameAreOneParameter() {
+        assertThat(SHOP.config("timezone", "UTC")
+                        .config("TimeZone", "Europe/Paris")
+                        .config("Work_Mem", "8MB")
+                        .config("DateStyle", "ISO")
+                        .withoutConfig("DATESTYLE")
+                        .yaml())
+                .isEqualTo(SHOP.config("timezone", "Europe/Paris")
+                        .config("work_mem", "8MB")
+                        .yaml());
     }
 
     @Test
