@@ -16,6 +16,10 @@ final class ElasticsearchValidator extends ChecksBase {
             "es-image-unknown",
             "variables, directories and user depend on the image, and settings on the version",
             "elastic/dockerfiles elasticsearch/Dockerfile and bin/docker-entrypoint.sh");
+    private static final Rule OPENSEARCH = Rule.error(
+            "es-image-opensearch",
+            "OpenSearch has other settings, variables and directories than those that this stack generates",
+            "statefulstack");
     private static final Rule VERSION_OLD = Rule.fatal(
             "es-version-too-old",
             "before version 8, security, settings and the image's user were different",
@@ -62,6 +66,19 @@ final class ElasticsearchValidator extends ChecksBase {
         ElasticsearchImage image = ElasticsearchPlanner.image(settings);
         Version version = image == null ? null : image.version();
         String text = settings.imageText();
+        ImageReference reference = settings.imageReference();
+        if (reference != null && Product.OPENSEARCH.hasImageName(reference)) {
+            add(
+                    // With a declared version, manifests can be generated, so .allow applies.
+                    version == null ? IMAGE_UNKNOWN : OPENSEARCH,
+                    settings.imageSetting(),
+                    "'" + text + "' is OpenSearch, which this stack does not support",
+                    "describe OpenSearch as a custom system with StatefulStack.of, or use "
+                            + ElasticsearchImage.RELEASES.defaultImage());
+            if (version == null) {
+                return;
+            }
+        }
         VERSIONS.check(
                 settings,
                 report,

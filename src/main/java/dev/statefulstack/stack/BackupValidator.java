@@ -22,6 +22,10 @@ final class BackupValidator extends ChecksBase {
     private static final String STORE_HOST =
             "(s3|minio)\\..+\\..+|.+\\.(amazonaws\\.com|googleapis\\.com|svc|svc\\.cluster\\.local)";
 
+    private static final String GOOGLE_URL = "(?i)gc?s://.*|https?://[^/]*\\.googleapis\\.com\\.?([:/].*)?";
+    private static final String AZURE_URL = "(?i)(az|azure|azblob|abfss?|wasbs?):.*|https?://[^/]*\\.(blob|dfs)\\."
+            + "(core\\.(windows\\.net|usgovcloudapi\\.net|chinacloudapi\\.cn)|storage\\.azure\\.net)\\.?([:/].*)?";
+
     private static final String URL = "s3://" + BUCKET + "(/[A-Za-z0-9_][A-Za-z0-9._-]*+){0,32}/?";
     private static final String ENDPOINT = "https?://[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?/?";
     private static final String TIME =
@@ -150,6 +154,27 @@ final class BackupValidator extends ChecksBase {
         }
     }
 
+    /** Warns of a cloud store that an S3 client cannot use with these options. */
+    private void checkProvider(Setting<?> call, BackupStore store) {
+        if (store.endpointUrl().matches(AZURE_URL)) {
+            reportAzure(STORE, call);
+        } else if (store.endpointUrl().matches(GOOGLE_URL) && !store.hasKeys()) {
+            add(
+                    STORE,
+                    call,
+                    ".workloadIdentity() uses an AWS role, which Google Cloud Storage does not accept; GKE's workload identity is not supported",
+                    "remove .workloadIdentity(), and put an HMAC key into the Secret, as access-key-id and secret-access-key");
+        }
+    }
+
+    private void reportAzure(Rule rule, Setting<?> call) {
+        add(
+                rule,
+                call,
+                "Azure Blob Storage is not supported, because it has no S3 API",
+                "use s3://bucket/prefix in Amazon S3, or in an S3-compatible store with .endpoint(url)");
+    }
+
     /** It quotes no URL, because users put keys into them. */
     private void store(Setting<?> call, BackupStore store) {
         String endpoint = store.endpoint();
@@ -160,6 +185,15 @@ final class BackupValidator extends ChecksBase {
                     call,
                     "the bucket in the URL does not have a valid name",
                     "use 3 to 63 lower-case letters, digits, dots and dashes, with a letter or digit at both ends");
+        } else if (store.url().matches(AZURE_URL)) {
+            reportAzure(BACKUP_ILLEGAL, call);
+        } else if (store.url().matches(GOOGLE_URL)) {
+            add(
+                    BACKUP_ILLEGAL,
+                    call,
+                    "Google Cloud Storage's native API is not supported",
+                    "use its S3 API, which is not tested: write the URL as s3://bucket/prefix, call"
+                            + " .endpoint(\"https://storage.googleapis.com\"), and put an HMAC key into the Secret");
         } else if (!store.url().matches(URL)) {
             add(
                     BACKUP_ILLEGAL,
@@ -175,6 +209,7 @@ final class BackupValidator extends ChecksBase {
         }
         if (endpoint != null) {
             endpoint(call, endpoint);
+            checkProvider(call, store);
         }
         if (!store.region().matches("[A-Za-z0-9_-]{1,64}")) {
             add(

@@ -41,7 +41,15 @@ class ElasticsearchSecurityTest {
                         SECURE.config("xpack.security.authc.realms.native.users.enabled", "false"),
                         "option-not-secure",
                         "its logins"),
-                error(SECURE.image("opensearchproject/opensearch:2.19.3"), "es-image-unknown", "not recognised"),
+                error(
+                        SECURE.image("opensearchproject/opensearch:2.19.3"),
+                        "es-image-unknown",
+                        "is OpenSearch",
+                        "StatefulStack.of"),
+                error(
+                        SECURE.image("registry.example.com/opensearch:3.3.1", ElasticsearchImage.official("8.19.0")),
+                        "es-image-opensearch",
+                        "StatefulStack.of"),
                 error(SECURE.login("elastic"), "login-illegal", "'elastic' is reserved"),
                 error(
                         SECURE.login("orders-api"),

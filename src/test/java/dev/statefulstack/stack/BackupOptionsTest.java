@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -99,6 +101,31 @@ class BackupOptionsTest {
         assertThat(stack.findings()).noneMatch(finding -> finding.severity() == Severity.ERROR);
         assertThat(stack.findings().stream().map(Finding::id).filter(id -> id.startsWith("backup-store-")))
                 .isEqualTo(rule.isEmpty() ? List.of() : List.of(rule));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            s3://backups    | https://storage.googleapis.com            | true  | WARNING .* GKE's workload identity is not supported
+            s3://backups    | https://storage.googleapis.com            | false | ''
+            s3://backups    | https://googleapis.com.example.com        | true  | ''
+            s3://backups    | https://Shop.Blob.core.windows.net:443/   | false | WARNING Azure Blob Storage is not supported.*
+            s3://backups    | https://shop.dfs.core.usgovcloudapi.net   | true  | WARNING Azure Blob Storage is not supported.*
+            azure://backups | https://s3.example.com                    | false | ERROR Azure Blob Storage is not supported.*
+            gs://backups    | https://s3.example.com                    | false | ERROR Google Cloud Storage's native API is not supported
+            """)
+    void anUnsupportedStoreIsNamed(String url, String endpoint, boolean hasIdentity, String expected) {
+        Backup keys = Backup.toS3(url, "keys").endpoint(endpoint);
+        Backup store = hasIdentity ? keys.workloadIdentity() : keys;
+        PostgreSqlStack stack = DB.serviceAccount("backups");
+        for (AnyStack each : List.of(
+                stack.backup(store), stack.restoredFrom(store.of("shop", "old").at("2026-12-01T00:00:00Z")))) {
+            assertThat(each.findings().stream()
+                            .filter(finding -> finding.severity() == Severity.ERROR
+                                    || finding.id().startsWith("backup-store-"))
+                            .map(finding -> finding.severity().name() + " " + finding.what())
+                            .collect(Collectors.joining("\n")))
+                    .matches(expected);
+        }
     }
 
     @ParameterizedTest
