@@ -31,7 +31,7 @@ final class Edits {
             Rule.fatal("edit-matches-nothing", "the edit has no effect", "statefulstack");
     private static final Rule FAILED =
             Rule.fatal("edit-failed", "the object may be only partly changed", "statefulstack");
-    private static final Rule CHANGES_NOTHING = Rule.warning(
+    static final Rule CHANGES_NOTHING = Rule.warning(
             "edit-changes-nothing",
             "an edit must modify the object that it receives; a new object from a builder is ignored",
             "statefulstack");
@@ -41,6 +41,9 @@ final class Edits {
             "statefulstack");
     private static final Rule UNWRITABLE =
             Rule.fatal("object-not-writable", "the value's type cannot be serialized correctly", "statefulstack");
+
+    static final String USE_POD_SETTERS = "use setters, such as pod.getSpec().setRuntimeClassName(\"gvisor\")";
+
     /** The fields that determine the names and addresses of an object and its pods. */
     private static final String[][] IDENTITY = {
         {"metadata", "name"},
@@ -63,7 +66,11 @@ final class Edits {
     void apply(List<HasMetadata> resources) {
         for (Setting<Consumer<? super PodTemplateSpec>> setting :
                 settings.options().given(CommonOptions.EDIT_PODS)) {
-            editPods(setting, resources);
+            // An environment's edit may be meant for the pods of other stacks, so UnusedEdits judges it.
+            if (!editPods(setting, resources) && !setting.isShared() && !changesPodsAtFullSize(settings, setting)) {
+                report.add(settings.finding(
+                        CHANGES_NOTHING, setting, "the edit did not change any pod template", USE_POD_SETTERS));
+            }
         }
         for (Setting<CommonOptions.Edit<?>> setting : settings.options().given(CommonOptions.EDIT)) {
             CommonOptions.Edit<?> edit = setting.get();
@@ -78,7 +85,41 @@ final class Edits {
         }
     }
 
-    private void editPods(Setting<Consumer<? super PodTemplateSpec>> setting, List<HasMetadata> resources) {
+    /** Returns whether one of the stack's {@code editPods} calls changes a pod. It generates the stack again. */
+    static boolean changesPods(StackBase<?> stack, Setting<?> call) {
+        Settings settings = new Settings(stack.options());
+        return changesAny(unedited(stack), settings, call) || changesPodsAtFullSize(settings, call);
+    }
+
+    /** Returns whether the call changes a pod that the stack had before its development environment shrank it. */
+    private static boolean changesPodsAtFullSize(Settings settings, Setting<?> call) {
+        return changesAny(unedited(settings.options().find(CommonOptions.FULL_SIZE)), settings, call);
+    }
+
+    /** Runs the pod edits up to this call, which may depend on the earlier ones, and returns whether it changed a pod. */
+    private static boolean changesAny(List<HasMetadata> resources, Settings settings, Setting<?> call) {
+        Edits silent = new Edits(settings, new Report());
+        for (Setting<Consumer<? super PodTemplateSpec>> setting :
+                settings.options().given(CommonOptions.EDIT_PODS)) {
+            boolean hasEffect = silent.editPods(setting, resources);
+            if (setting.equals(call)) {
+                return hasEffect;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a stack's objects before all edits; none if there is no stack, or it cannot be generated. */
+    private static List<HasMetadata> unedited(@Nullable StackBase<?> stack) {
+        Plan plan = stack == null
+                ? null
+                : Pipeline.of(stack.unset(CommonOptions.EDIT).unset(CommonOptions.EDIT_PODS))
+                        .computedPlan();
+        return plan == null ? List.of() : ResourceFactory.build(plan);
+    }
+
+    /** Edits every pod template, and returns false if all are as before. An edit that fails counts as a change. */
+    private boolean editPods(Setting<Consumer<? super PodTemplateSpec>> setting, List<HasMetadata> resources) {
         boolean hasEffect = false;
         for (HasMetadata resource : resources) {
             PodTemplateSpec template = Images.template(resource);
@@ -88,24 +129,19 @@ final class Edits {
             MapNode before = walk(resource);
             Map<String, String> computed = computedAnnotations(template);
             if (!run(template, setting.get(), setting)) {
-                return;
+                return true;
             }
             keep(computed, template.getMetadata());
             MapNode after = walk(resource);
-            if (after != null && !after.equals(before)) {
+            if (after == null) {
+                hasEffect = true;
+            } else if (!after.equals(before)) {
                 hasEffect = true;
                 lines.put(resource, setting.origin());
                 checkWritable(resource, after);
             }
         }
-        // An environment's edit may be meant for the pods of other stacks.
-        if (!hasEffect && !setting.isShared() && settings.options().find(CommonOptions.DEVELOPMENT) == null) {
-            report.add(settings.finding(
-                    CHANGES_NOTHING,
-                    setting,
-                    "the edit did not change any pod template",
-                    "use setters, such as pod.getSpec().setRuntimeClassName(\"gvisor\")"));
-        }
+        return hasEffect;
     }
 
     private static Map<String, String> computedAnnotations(PodTemplateSpec template) {
@@ -178,13 +214,8 @@ final class Edits {
 
     /** Returns whether the stack had the edit's object before its development environment shrank it. */
     private boolean isRemovedForDevelopment(CommonOptions.Edit<?> edit) {
-        StackBase<?> full = settings.options().find(CommonOptions.FULL_SIZE);
-        Plan plan = full == null
-                ? null
-                : Pipeline.of(full.unset(CommonOptions.EDIT)).computedPlan();
-        return plan != null
-                && ResourceFactory.build(plan).stream()
-                        .anyMatch(resource -> edit.type().isInstance(resource) && isCalled(resource, edit.name()));
+        return unedited(settings.options().find(CommonOptions.FULL_SIZE)).stream()
+                .anyMatch(resource -> edit.type().isInstance(resource) && isCalled(resource, edit.name()));
     }
 
     /** A ConfigMap also matches its hashed name, which a program may have read from {@code resources()}. */

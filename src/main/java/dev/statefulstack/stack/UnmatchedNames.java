@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds environment options that name a registry or an alert that no stack uses.
+ * Finds environment options that name a registry or an alert that no stack uses, and adds the {@link UnusedEdits}.
  *
  * <p>Environments often share their options but not all their stacks, so a name has to match in only one of them.
  */
@@ -44,6 +44,7 @@ final class UnmatchedNames {
         }
         names.registries();
         names.alerts();
+        names.findings.addAll(UnusedEdits.check(subjects));
         return names.findings;
     }
 
