@@ -7,7 +7,11 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the log directories and writable mounts of Kafka pods in manifests. */
@@ -29,6 +33,8 @@ final class DiskCheck implements ManifestCheck {
             "kafka-scratch-read-only",
             "the image writes its configuration and logs there at startup, so the container exits",
             "confluentinc/kafka-images issues 127 and 197; apache/kafka docker/resources/common-scripts");
+
+    private static final String LOST_AND_FOUND = "lost+found/";
 
     @Override
     public void check(Inventory all) {
@@ -74,15 +80,52 @@ final class DiskCheck implements ManifestCheck {
                                         ? " is not on a mounted volume"
                                         : " is on the volume '" + Nodes.text(mount, "name")
                                                 + "', which is not persistent"));
-            } else if (mount.get("subPath") == null
-                    && mount.get("subPathExpr") == null
-                    && withSlash(directory).equals(withSlash(Nodes.text(mount, "mountPath")))) {
+            } else if (isWholeVolume(mount)
+                    && withSlash(directory).equals(withSlash(Nodes.text(mount, "mountPath")))
+                    && !removesLostAndFound(server, Nodes.text(mount, "name"))) {
                 add(
                         server,
                         IS_MOUNT,
                         directory + " is the mount point of the volume '" + Nodes.text(mount, "name") + "'");
             }
         }
+    }
+
+    private static boolean isWholeVolume(MapNode mount) {
+        return mount.get("subPath") == null && mount.get("subPathExpr") == null;
+    }
+
+    /** Whether an init container, or the server's own command, removes lost+found from the volume. */
+    private static boolean removesLostAndFound(Server server, String volume) {
+        List<MapNode> containers = new ArrayList<>(server.set().initContainers());
+        containers.add(server.container());
+        for (MapNode container : containers) {
+            for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
+                if (Nodes.text(mount, "name").equals(volume)
+                        && isWholeVolume(mount)
+                        && removesLostAndFound(container, withSlash(Nodes.text(mount, "mountPath")))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether the container's command removes lost+found from the directory. A relative or computed path is assumed to be there. */
+    private static boolean removesLostAndFound(MapNode container, String directory) {
+        String script = Stream.of("command", "args")
+                .flatMap(field -> Nodes.items(container, field).stream())
+                .map(word -> Nodes.text(word))
+                .collect(Collectors.joining(" "))
+                // Comments, line continuations and quoting.
+                .replaceAll("(?m)(^|\\s)#.*|\\\\\\n|[\"'\\\\]", "");
+        return Pattern.compile("\\brm(?:dir)?[ \\t]([^;&|\\n]*)")
+                .matcher(script)
+                .results()
+                .flatMap(removal -> Stream.of(removal.group(1).split("\\s+", -1)))
+                .map(DiskCheck::withSlash)
+                .filter(path -> path.endsWith(LOST_AND_FOUND))
+                .anyMatch(path -> path.equals(directory + LOST_AND_FOUND) || !path.matches("/[^$*?{]*"));
     }
 
     private static void add(Server server, Rule rule, String what) {

@@ -50,8 +50,9 @@ public final class Kafka {
                     List.of(),
                     true))
             .readiness(new ServerFacts.Readiness(List.of("kafka-metadata-quorum"), ""))
-            // All Confluent images read variables this way.
-            .variables(ServerFacts.Variables.of("kafka|kafka-native|cp-.*", false))
+            // Confluent's images read variables this way, except ZooKeeper's, which has a fixed list.
+            // Source: confluentinc/kafka-images zookeeper.properties.template.
+            .variables(ServerFacts.Variables.of("kafka|kafka-native|cp-(?!zookeeper).*", false))
             .fatalMessages(
                     // apache/kafka MetaPropertiesEnsemble.verify, of 3.7 and newer.
                     new FatalMessage(

@@ -3,6 +3,7 @@ package dev.statefulstack.kafka;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An item of {@code listeners} or {@code advertised.listeners}: {@code CLIENT://host:9092}.
@@ -39,8 +40,25 @@ record ListenerAddress(String name, String host, String port) {
 
     /** Whether the host is empty, a loopback address or a wildcard address. */
     boolean isLoopbackOrWildcard() {
-        return List.of("", "0.0.0.0", "::", "[::]", "localhost", "127.0.0.1", "[::1]")
-                .contains(host);
+        return isLoopback() || List.of("", "0.0.0.0", "::", "[::]").contains(host);
+    }
+
+    boolean isLoopback() {
+        return List.of("localhost", "127.0.0.1", "[::1]").contains(host);
+    }
+
+    /**
+     * Returns the name of the Service that the host stands for, or null if the host has another form or namespace.
+     *
+     * @param namespace empty if it is unknown
+     */
+    @Nullable
+    String serviceIn(String namespace) {
+        String[] labels = host.toLowerCase(Locale.ROOT).split("\\.", -1);
+        boolean isQualified = labels.length > 2
+                && labels[2].equals("svc")
+                && (namespace.isEmpty() || labels[1].equals(namespace) || labels[1].startsWith("$"));
+        return (labels.length == 1 || isQualified) && !labels[0].contains("$") ? labels[0] : null;
     }
 
     /** Whether the whole host is filled in when the pod starts, by Kubernetes or by Kafka. */

@@ -1,8 +1,12 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.ServiceDocument;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -61,7 +65,7 @@ final class ListenerCheck implements ManifestCheck {
         List<Server> servers = all.servers(Server.READER);
         for (Server server : servers) {
             if (!server.isUnseenSetting(ConfigKey.LISTENERS) && !server.isUnseenSetting(ConfigKey.ADVERTISED)) {
-                new ServerListeners(server).check();
+                new ServerListeners(server, all).check();
             }
         }
     }
@@ -69,11 +73,13 @@ final class ListenerCheck implements ManifestCheck {
     /** The listeners of one StatefulSet. */
     private static final class ServerListeners {
         private final Server server;
+        private final Inventory all;
         private final List<ListenerAddress> listeners;
         private final List<ListenerAddress> advertised;
         private final List<String> controllers;
 
-        ServerListeners(Server server) {
+        ServerListeners(Server server, Inventory all) {
+            this.all = all;
             this.server = server;
             this.listeners = server.listeners();
             this.advertised = server.advertised();
@@ -218,22 +224,16 @@ final class ListenerCheck implements ManifestCheck {
                         ConfigKey.ADVERTISED,
                         listener.name() + " is advertised and is not in listeners",
                         "add it to listeners");
+            } else if (isOwn(listener)) {
+                checkPodPort(listener, own);
             } else if (listener.isLoopbackOrWildcard()) {
-                add(NOT_OWN, ConfigKey.ADVERTISED, listener + " is not an address that clients can reach", fix(own));
+                add(
+                        isForPortForward(listener) ? NOT_OWN.as(Severity.INFO) : NOT_OWN,
+                        ConfigKey.ADVERTISED,
+                        listener + " is not an address that clients can reach",
+                        fix(own));
             } else if (listener.isInCluster()) {
-                if (!isOwn(listener.host())) {
-                    add(
-                            NOT_OWN,
-                            ConfigKey.ADVERTISED,
-                            listener + " is not the name of the pod that advertises it",
-                            fix(own));
-                } else if (!listener.port().equals(own.port())) {
-                    add(
-                            PORT,
-                            ConfigKey.ADVERTISED,
-                            listener + " is advertised, and the pod listens on " + own.port(),
-                            fix(own));
-                }
+                checkService(listener, own);
             } else if (!listener.hasReference() && server.replicas() > 1) {
                 add(
                         NOT_OWN,
@@ -243,12 +243,79 @@ final class ListenerCheck implements ManifestCheck {
             }
         }
 
-        private boolean isOwn(String host) {
+        private void checkPodPort(ListenerAddress listener, ListenerAddress own) {
+            if (!listener.port().equals(own.port())) {
+                add(
+                        PORT,
+                        ConfigKey.ADVERTISED,
+                        listener + " is advertised, and the pod listens on " + own.port(),
+                        fix(own));
+            }
+        }
+
+        /** Checks an in-cluster host that is not the pod's name. It works if it is a Service that selects only this pod. */
+        private void checkService(ListenerAddress listener, ListenerAddress own) {
+            String namespace = server.set().namespace();
+            String name = server.replicas() > 1 ? null : listener.serviceIn(namespace);
+            ServiceDocument service = name == null ? null : all.service(namespace, name);
+            if (service == null || !selectsOnlyThisPod(service)) {
+                // Without any Service in the input, the advertised one is probably in another file.
+                boolean isUnknown = name != null && all.services().isEmpty();
+                add(
+                        isUnknown ? NOT_OWN.as(Severity.INFO) : NOT_OWN,
+                        ConfigKey.ADVERTISED,
+                        listener + " is not the name of the pod that advertises it",
+                        fix(own));
+            } else if (service.isHeadless()) {
+                checkPodPort(listener, own);
+            } else if (!forwards(service, listener.port(), own.port())) {
+                add(
+                        NOT_OWN,
+                        ConfigKey.ADVERTISED,
+                        listener + " is advertised, and the Service " + name + " does not forward that port to "
+                                + own.port(),
+                        "give the Service port: " + listener.port() + " with targetPort: " + own.port());
+            }
+        }
+
+        private boolean selectsOnlyThisPod(ServiceDocument service) {
+            List<Workload> selected = all.servedBy(service);
+            return selected.size() == 1
+                    && selected.get(0).name().equals(server.set().name());
+        }
+
+        /** Whether the Service forwards the port to the target; true if a variable hides either. */
+        private boolean forwards(ServiceDocument service, String port, String target) {
+            return (port + target).contains("$")
+                    || service.ports().stream()
+                            .anyMatch(each -> Nodes.text(each, "port").equals(port)
+                                    && ServiceDocument.target(each, server.set().containers())
+                                            .equals(target));
+        }
+
+        /** Whether it is an additional loopback listener of a single third-party broker, as {@code kubectl port-forward} needs. */
+        private boolean isForPortForward(ListenerAddress listener) {
+            return listener.isLoopback()
+                    && !server.set().document().isGenerated()
+                    && Server.brokersIn(all.servers(Server.READER)) == 1
+                    && advertised.stream()
+                            .anyMatch(other -> !other.isLoopback() && !controllers.contains(other.name()));
+        }
+
+        /** Whether the host is the pod's own in-cluster DNS name. */
+        private boolean isOwn(ListenerAddress listener) {
+            String host = listener.host();
+            if (host.isEmpty()) {
+                // Kafka then advertises its canonical host name, which has a domain only with a serviceName.
+                // Source: apache/kafka ListenerInfo.withWildcardHostnamesResolved.
+                return !server.set().serviceName().isEmpty();
+            }
             String own = server.knownHostPrefix();
             String only = server.replicas() > 1
                     ? own
                     : own.replace("$(POD_NAME)", server.set().firstPod());
-            return (host + ".").startsWith(own + ".") || (host + ".").startsWith(only + ".");
+            return listener.isInCluster()
+                    && ((host + ".").startsWith(own + ".") || (host + ".").startsWith(only + "."));
         }
 
         private String fix(ListenerAddress own) {

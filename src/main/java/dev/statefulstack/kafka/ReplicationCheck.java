@@ -2,12 +2,14 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Checks replication factors and {@code min.insync.replicas} against the number of brokers in manifests. */
 final class ReplicationCheck implements ManifestCheck {
@@ -42,6 +44,15 @@ final class ReplicationCheck implements ManifestCheck {
             return number(server, inSyncKey, inSync);
         }
 
+        /** Returns the feature whose first use creates the topic, or null if ordinary clients need the topic. */
+        @Nullable
+        String optionalFeature() {
+            if (replicasKey.equals(ConfigKey.TRANSACTIONS_FACTOR)) {
+                return "transactions";
+            }
+            return replicasKey.equals(ConfigKey.SHARES_FACTOR) ? "share groups" : null;
+        }
+
         private static int number(Server server, ConfigKey key, int absent) {
             String text = server.setting(key);
             return Names.isDecimal(text, 9) ? Integer.parseInt(text) : absent;
@@ -59,10 +70,7 @@ final class ReplicationCheck implements ManifestCheck {
     @Override
     public void check(Inventory all) {
         List<Server> servers = all.servers(Server.READER);
-        int brokers = 0;
-        for (Server server : servers) {
-            brokers += server.isBroker() ? server.replicas() : 0;
-        }
+        int brokers = Server.brokersIn(servers);
         for (Server server : servers) {
             for (Topics topics : topicsOf(server)) {
                 check(server, topics, brokers);
@@ -97,11 +105,16 @@ final class ReplicationCheck implements ManifestCheck {
         int replicas = topics.replicas(server);
         int inSync = topics.inSync(server);
         if (replicas > brokers) {
+            String feature = topics.optionalFeature();
+            boolean mayBeUnused = feature != null
+                    && server.setting(topics.replicasKey()).isEmpty()
+                    && !server.set().document().isGenerated();
             server.reportSetting(
-                    OVER_BROKERS,
+                    mayBeUnused ? OVER_BROKERS.as(Severity.INFO) : OVER_BROKERS,
                     topics.replicasKey(),
                     topics.replicasKey() + " is " + replicas + ", and the cluster has " + Counts.of(brokers, "broker"),
-                    "set " + topics.replicasKey().variable() + " to " + brokers + " or less, or run more brokers");
+                    (mayBeUnused ? "if clients use " + feature + ", set " : "set ")
+                            + topics.replicasKey().variable() + " to " + brokers + " or less, or run more brokers");
         }
         if (inSync > replicas) {
             server.reportSetting(

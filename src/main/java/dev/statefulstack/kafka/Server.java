@@ -53,6 +53,15 @@ final class Server extends ServerContainer {
         return servers;
     }
 
+    /** Returns the number of pods that are brokers. */
+    static int brokersIn(List<Server> servers) {
+        int brokers = 0;
+        for (Server server : servers) {
+            brokers += server.isBroker() ? server.replicas() : 0;
+        }
+        return brokers;
+    }
+
     /** The first container of the StatefulSet with known roles, or null. */
     static @Nullable Server nodeOf(Document document) {
         for (Server server : in(List.of(document))) {

@@ -42,7 +42,7 @@ final class KustomizeRules {
             boolean isAboutProgram = reason.cause() == NotBuilt.Cause.NO_PROGRAM;
             if (!isAboutProgram || !lacksProgram) {
                 findings.add(new Finding(
-                        reason.cause() == NotBuilt.Cause.FAILED ? FAILS : NOT_BUILT,
+                        reason.cause().isMistake() ? FAILS : NOT_BUILT,
                         reason.position().file(),
                         reason.position(),
                         reason.message(),

@@ -67,8 +67,14 @@ public final class ZooKeeper {
                     List.of(
                             ServerFacts.ListedIn.of("ZOO_SERVERS"),
                             // Confluent's image separates servers with a semicolon, which others put before the client
-                            // port.
-                            new ServerFacts.ListedIn("ZOOKEEPER_SERVERS", "; ")),
+                            // port. Source: confluentinc/kafka-images zookeeper.properties.template.
+                            new ServerFacts.ListedIn(
+                                    "ZOOKEEPER_SERVERS",
+                                    ";",
+                                    new ServerFacts.ListSyntax(
+                                            "cp-zookeeper",
+                                            "[^\\s=,:]+(:[^\\s=,:]*){2,16}",
+                                            "HOST:2888:3888;HOST:2888:3888;HOST:2888:3888"))),
                     List.of("zookeeper", "cp-zookeeper"),
                     false))
             .readiness(new ServerFacts.Readiness(List.of("zkServer.sh status"), ""))

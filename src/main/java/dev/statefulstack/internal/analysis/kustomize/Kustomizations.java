@@ -128,7 +128,8 @@ final class Kustomizations {
         boolean mayBeFolder = reference.kind() == Kind.RESOURCE || reference.kind() == Kind.PLUGIN;
         Source file = path == null ? null : mayBeFolder ? fileOrKustomization(path) : files.find(path);
         if (path == null || file == null) {
-            owner.obstacles.add(new NotBuilt(Cause.MISSING, position, reference.text()));
+            Cause cause = reference.kind() == Kind.DATA ? Cause.MISSING_DATA : Cause.MISSING_MANIFEST;
+            owner.obstacles.add(new NotBuilt(cause, position, reference.text()));
         } else if (!files.path(file).equals(path)) {
             include(owner, file, reference);
         } else {

@@ -16,7 +16,10 @@ public record NotBuilt(Cause cause, Position position, String what) {
         NO_PROGRAM("Kustomize is not installed", "install kustomize or kubectl, or name one with --kustomize"),
         REMOTE("a remote base is not downloaded", "pass --remote-bases if you trust it"),
         PLUGIN("plugins and Helm are never run", "build it yourself, and pass the output"),
-        MISSING("a file is missing from the repository", "correct the path, or create the file first"),
+        MISSING_MANIFEST(
+                "a resource or patch is missing from the repository", "correct the path, or create the file first"),
+        /** Such as the input of a secretGenerator, which is often kept out of Git on purpose. */
+        MISSING_DATA("a file is missing from the repository", "correct the path, or create the file first"),
         FAILED("Kustomize fails", "run kustomize build on the directory, and fix what it reports");
 
         private final String summary;
@@ -25,6 +28,11 @@ public record NotBuilt(Cause cause, Position position, String what) {
         Cause(String summary, String fix) {
             this.summary = summary;
             this.fix = fix;
+        }
+
+        /** Whether the kustomization itself is wrong, rather than impossible to build here. */
+        public boolean isMistake() {
+            return this == FAILED || this == MISSING_MANIFEST;
         }
 
         public String summary() {

@@ -10,8 +10,10 @@ import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +60,7 @@ final class Budgets implements ManifestCheck {
                 legible = false;
                 continue;
             }
-            List<Workload> counted = counted(budget, all);
+            List<Workload> counted = withoutOtherOverlays(budget.document(), counted(budget, all));
             check(budget, counted, all);
             if (counted.isEmpty() && all.seesPodsOf(budget.document().namespace()) && !isPatch(budget)) {
                 idle.add(budget);
@@ -106,6 +108,28 @@ final class Budgets implements ManifestCheck {
             }
         }
         return withoutTasks(here);
+    }
+
+    /**
+     * Drops the copies that other overlays make of the workloads in the PodDisruptionBudget's own overlay. Overlays of one base
+     * usually go to different clusters, and {@link SelectorOverlap} mentions their common labels.
+     */
+    private static List<Workload> withoutOtherOverlays(Document budget, List<Workload> workloads) {
+        Set<Position> ownSources = new HashSet<>();
+        for (Workload workload : workloads) {
+            if (!budget.isBuiltApartFrom(workload.document())) {
+                ownSources.add(workload.document().root().position());
+            }
+        }
+        List<Workload> left = new ArrayList<>();
+        for (Workload workload : workloads) {
+            Document document = workload.document();
+            if (!budget.isBuiltApartFrom(document)
+                    || !ownSources.contains(document.root().position())) {
+                left.add(workload);
+            }
+        }
+        return left;
     }
 
     private static List<Workload> withoutTasks(List<Workload> workloads) {

@@ -21,6 +21,10 @@ final class Quorum implements ManifestCheck {
             "quorum-voters-differ-from-replicas",
             "a voter without a pod counts against the majority, and a pod that is not a voter does not join",
             "etcd documentation: --initial-cluster; ZooKeeper documentation: server.x");
+    private static final Rule MALFORMED = Rule.warning(
+            "quorum-voters-malformed",
+            "the image copies each entry into the server's configuration, where it must be the address of one voter",
+            "confluentinc/kafka-images zookeeper/include/etc/confluent/docker/zookeeper.properties.template");
 
     /**
      * The voters of a StatefulSet.
@@ -43,7 +47,7 @@ final class Quorum implements ManifestCheck {
 
     @Override
     public List<Rule> rules() {
-        return List.of(QuorumRules.EVEN, QuorumRules.TOO_SMALL, DIFFER);
+        return List.of(QuorumRules.EVEN, QuorumRules.TOO_SMALL, DIFFER, MALFORMED);
     }
 
     @Override
@@ -52,8 +56,43 @@ final class Quorum implements ManifestCheck {
             Voters voters = votersOf(set, all);
             if (voters != null) {
                 check(set, voters);
+                for (ServerFacts.ListedIn place : voters.system().voters().lists()) {
+                    for (MapNode container : set.containers()) {
+                        checkSyntax(set, container, voters.system(), place);
+                    }
+                }
             }
         }
+    }
+
+    private static void checkSyntax(Workload set, MapNode container, ServerFacts system, ServerFacts.ListedIn place) {
+        ServerFacts.ListSyntax syntax = place.syntax();
+        ImageReference image = Workload.image(container);
+        if (syntax == null || image == null || !image.lastSegment().equals(syntax.image())) {
+            return;
+        }
+        Voters voters = listed(system, container, place);
+        String entry = voters == null ? null : firstMalformed(voters, place);
+        // A variable or the container's command may still produce a valid list.
+        if (voters != null && entry != null && !entry.contains("$") && !Nodes.contains(container, place.name() + "=")) {
+            set.report(
+                    MALFORMED,
+                    voters.value(),
+                    voters.path(),
+                    syntax.image() + " reads '" + entry + "' as the address of one voter",
+                    "write the list as " + syntax.example());
+        }
+    }
+
+    /** Returns the first entry that is not one voter, or null. A list with such an entry cannot be counted. */
+    private static @Nullable String firstMalformed(Voters voters, ServerFacts.ListedIn place) {
+        ServerFacts.ListSyntax syntax = place.syntax();
+        for (String item : voters.items()) {
+            if (syntax != null && !item.matches(syntax.entry())) {
+                return item;
+            }
+        }
+        return null;
     }
 
     private static void check(Workload set, Voters voters) {
@@ -111,7 +150,7 @@ final class Quorum implements ManifestCheck {
         for (ServerFacts system : all.facts()) {
             for (ServerFacts.ListedIn place : system.voters().lists()) {
                 Voters listed = listed(system, container, place);
-                if (listed != null) {
+                if (listed != null && firstMalformed(listed, place) == null) {
                     return listed;
                 }
             }
@@ -147,8 +186,8 @@ final class Quorum implements ManifestCheck {
         List<String> items = new ArrayList<>();
         StringTokenizer tokens = new StringTokenizer(list, place.separators());
         while (tokens.hasMoreTokens()) {
-            String item = tokens.nextToken();
-            if (!item.contains(":observer")) {
+            String item = tokens.nextToken().strip();
+            if (!item.isEmpty() && !item.contains(":observer")) {
                 items.add(item);
             }
         }

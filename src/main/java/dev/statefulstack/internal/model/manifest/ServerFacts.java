@@ -62,12 +62,23 @@ public interface ServerFacts {
      * A variable, or an argument that begins with two dashes, that lists members.
      *
      * @param separators between them
+     * @param syntax null if any entry counts as a member
      */
-    record ListedIn(String name, String separators) {
+    record ListedIn(
+            String name, String separators, @Nullable ListSyntax syntax) {
         public static ListedIn of(String name) {
-            return new ListedIn(name, ", \n\t");
+            return new ListedIn(name, ", \n\t", null);
         }
     }
+
+    /**
+     * The syntax that one image requires of a member list. Other images may use the same variable differently.
+     *
+     * @param image the last segment of its repository
+     * @param entry a regular expression for one member
+     * @param example of a whole list
+     */
+    record ListSyntax(String image, String entry, String example) {}
 
     /**
      * Readiness probes that succeed only if the cluster has a quorum.

@@ -64,6 +64,12 @@ final class SecretNames {
     private static final Set<String> SWITCHES = set("true false yes no on off null ~ none required requested"
             + " optional enabled disabled trust md5 scram-sha-256 ... ***");
 
+    /** etcd derives its cluster ID from this token, which grants no access. */
+    private static final List<String> CLUSTER_TOKEN = List.of("initial", "cluster", "token");
+
+    /** A marker for {@code sed} or for the reader. {@code CHANGEME} is none, because it often stays the password. */
+    private static final String MARKER = "(INSERT|REPLACE)[_-][A-Z_-]+|([A-Z_-]+[_-])?PLACEHOLDER";
+
     private SecretNames() {}
 
     private static Set<String> set(String words) {
@@ -82,6 +88,9 @@ final class SecretNames {
             return Level.PUBLIC;
         }
         int last = words.size() - 1;
+        if (last >= 2 && words.subList(last - 2, last + 1).equals(CLUSTER_TOKEN)) {
+            return Level.POSSIBLE;
+        }
         for (int i = last; i >= 0; i--) {
             String word = words.get(i);
             if (ABOUT.contains(word)) {
@@ -243,6 +252,7 @@ final class SecretNames {
                 && !value.startsWith("__")
                 && !value.contains("$(")
                 && !value.contains("${")
-                && !value.contains("{{");
+                && !value.contains("{{")
+                && !value.matches(MARKER);
     }
 }

@@ -56,6 +56,26 @@ class BuildTest extends RepositoryBase {
     }
 
     @Test
+    void disruptionBudgetsOverlapUnlessTheirPodsAreCopiesInOtherOverlays() throws IOException {
+        String budget = """
+                apiVersion: policy/v1
+                kind: PodDisruptionBudget
+                metadata: {name: db}
+                spec: {maxUnavailable: 1, selector: {matchLabels: {app: db}}}
+                """;
+        write("new/base/db.yaml", DB + "---\n" + budget);
+        for (String name : List.of("eu", "us")) {
+            write("new/" + name + "/kustomization.yaml", "namePrefix: " + name + "-\nresources: [../base]\n");
+        }
+        assertThat(run(0, "lint --infos @/new"))
+                .contains("[sts-selector-overlap]")
+                .doesNotContain("[pdb-overlap]");
+        write("new/policies/kustomization.yaml", "resources: [budget.yaml]\n");
+        write("new/policies/budget.yaml", budget);
+        assertThat(run(1, "lint @/new")).contains("[pdb-overlap]");
+    }
+
+    @Test
     void aMistakeInABaseIsReportedOnceAtItsLine() throws IOException {
         write("new/base/db.yaml", DB.replace("[ReadWriteOnce]", "[ReadWrite]"));
         assertThat(run(1, "lint @/new"))

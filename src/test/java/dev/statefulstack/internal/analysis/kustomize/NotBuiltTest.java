@@ -207,6 +207,9 @@ class NotBuiltTest extends RepositoryBase {
             ''                                          | the file is empty
             '# resources: [db.yaml]'                    | the file is empty
             {kind: kustomization, resources: [db.yaml]} | but must be Kustomization or Component
+            resources: [db.yaml, kafka]                 | kafka: a resource or patch is missing from the repository
+            components: [tls]                           | tls: a resource or patch is missing from the repository
+            patches: [{path: size.yaml}]                | size.yaml: a resource or patch is missing from the repository
             """)
     void whatKustomizeRejectsIsReportedWithoutIt(String text, String reason) throws IOException {
         write("kustomization.yaml", text);
