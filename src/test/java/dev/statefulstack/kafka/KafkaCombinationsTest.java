@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What goes together, and what doesn't and why. Those that do have their goldens. */
 class KafkaCombinationsTest {
     private static final List<String> EXPECTED = List.of(
+            "image-vulnerable",
             "kafka-scram-without-tls",
             "kafka-external-plaintext",
             "option-without-effect",

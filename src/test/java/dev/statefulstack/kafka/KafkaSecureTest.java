@@ -72,8 +72,11 @@ class KafkaSecureTest {
                 SECURE.tls("company-tls").adminPassword("ops", "kafka"),
                 SECURE.dedicatedControllers(3).kubernetesVersion("1.35").racksFromZones(),
                 SECURE.moreBrokers(2).external(ExternalAccess.loadBalancers("kafka-{id}.example.com")),
-                SECURE.image("apache/kafka:3.9.2").scram("users", "legacy").clientCertificates(),
-                SECURE.image("apache/kafka:4.0.0"));
+                SECURE.image("apache/kafka:3.9.2")
+                        .allow("image-vulnerable", "the test is about older versions")
+                        .scram("users", "legacy")
+                        .clientCertificates(),
+                SECURE.image("apache/kafka:4.0.0").allow("image-vulnerable", "the test is about older versions"));
     }
 
     @ParameterizedTest

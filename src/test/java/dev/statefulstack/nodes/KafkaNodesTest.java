@@ -33,9 +33,11 @@ class KafkaNodesTest {
         try (Scenario scenario = new Scenario("kafka")) {
             scenario.start(SECURE.jvmOption("-Dshop.team=data")
                     .jvmOption("-XshowSettings:properties")
+                    .jvmOption("-XX:+PrintCommandLineFlags")
                     .yaml());
             assertThat(scenario.type("kubectl -n production logs kafka-0 -c kafka"))
-                    .contains("shop.team = data");
+                    .contains("shop.team = data", "java.specification.version = 25")
+                    .contains("-XX:-UseBASE64Intrinsics", "max.decompressed.message.bytes = 16777216");
             Client orders = login(scenario, "orders");
             Client mailer = login(scenario, "mailer");
             keepWriting(scenario, orders);

@@ -484,7 +484,12 @@ class ImportTest {
                     spec: {containers: [{name: zk, image: "zookeeper:3.9.4", env: [{name: ZOO_TICK_TIME, value: "1000"}]}]}
                 """;
         assertThat(script(yaml))
-                .contains("StatefulStack.zookeeper(\"zk\")", ".env(\"ZOO_TICK_TIME\", \"1000\")", "// - ZOO_4LW");
+                .contains(
+                        "StatefulStack.zookeeper(\"zk\")",
+                        ".env(\"ZOO_TICK_TIME\", \"1000\")",
+                        "// - SERVER_JVMFLAGS, ZOO_4LW");
+        assertThat(script(yaml.replace("ZOO_TICK_TIME", "SERVER_JVMFLAGS").replace("1000", "-Da=b")))
+                .contains(".env(\"SERVER_JVMFLAGS\", \"-Da=b\")");
         assertThat(made(yaml)).contains("image: zookeeper:3.9.4", "name: zk-headless");
     }
 
