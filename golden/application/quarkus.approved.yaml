@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: orders
     app.kubernetes.io/version: "2.0.0"
   annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=shop domain=cluster.local container=orders image=app
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -397,6 +398,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
   annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -415,6 +417,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
   annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   podSelector:

@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-logging
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   logback.xml: |
     <!-- The server's log goes to the console only: the files of the image take up to 10 GB. -->
@@ -50,6 +51,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -414,6 +416,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   agent.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
@@ -1165,6 +1168,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -1202,6 +1207,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra
 spec:
   type: ClusterIP
   selector:
@@ -1226,6 +1233,7 @@ metadata:
     app.kubernetes.io/version: "5.0.9"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra domain=cluster.local container=cassandra image=cassandra volume=data backup=s3://backups/eu1/production/cassandra endpoint=https://s3.example.com
 spec:
   replicas: 3
   selector:
@@ -1803,6 +1811,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production domain=cluster.local container=first-backup image=cassandra backup=s3://backups/eu1/production/cassandra endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -2030,6 +2039,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production domain=cluster.local container=backup image=cassandra backup=s3://backups/eu1/production/cassandra endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2261,6 +2272,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production domain=cluster.local container=restore-test image=cassandra backup=s3://backups/eu1/production/cassandra endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2505,6 +2518,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -2521,6 +2536,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:

@@ -14,6 +14,7 @@ metadata:
     example.com/owner: shop@example.com
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: orders-logging
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop
 data:
   logback.xml: |
     <!-- The server's log goes to the console only: the files of the image take up to 10 GB. -->
@@ -54,6 +55,7 @@ metadata:
   annotations:
     example.com/owner: shop@example.com
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -419,6 +421,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop name=orders-headless
 spec:
   selector:
     app.kubernetes.io/instance: orders
@@ -454,6 +457,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop name=orders
 spec:
   type: ClusterIP
   selector:
@@ -480,6 +484,7 @@ metadata:
   annotations:
     example.com/owner: shop@example.com
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop name=orders domain=k8s.example.com container=cassandra image=database volume=data
 spec:
   replicas: 4
   selector:
@@ -843,6 +848,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop
 spec:
   selector:
     matchLabels:
@@ -862,6 +868,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop
 spec:
   ingress:
   - ports:

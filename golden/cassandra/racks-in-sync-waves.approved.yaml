@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-logging
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   logback.xml: |
     <!-- The server's log goes to the console only: the files of the image take up to 10 GB. -->
@@ -50,6 +51,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -416,6 +418,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -450,6 +454,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -484,6 +490,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1
 spec:
   type: ClusterIP
   selector:
@@ -507,6 +515,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2
 spec:
   type: ClusterIP
   selector:
@@ -535,6 +545,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "1"
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 1
   selector:
@@ -874,6 +885,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "2"
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 1
   selector:
@@ -1213,6 +1225,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "3"
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r1 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 1
   selector:
@@ -1552,6 +1565,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "4"
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r2 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 1
   selector:
@@ -1886,6 +1900,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -1904,6 +1920,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:
@@ -1937,6 +1955,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -1955,6 +1975,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:

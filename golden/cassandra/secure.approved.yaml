@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-logging
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 data:
   logback.xml: |
@@ -50,6 +51,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 data:
   metrics.yaml: |
@@ -127,6 +129,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 data:
   gate.sh: |
@@ -492,6 +495,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -949,6 +953,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-tls-probe
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -972,6 +977,7 @@ metadata:
     app.kubernetes.io/name: cassandra
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.cassandra.json: |
@@ -1012,6 +1018,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1051,6 +1058,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1076,6 +1084,7 @@ metadata:
     app.kubernetes.io/version: "5.0.9"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra domain=cluster.local container=cassandra image=cassandra volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1497,6 +1506,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production domain=cluster.local container=reconcile image=cassandra
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -1592,6 +1602,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production domain=cluster.local container=resync image=cassandra
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1689,6 +1700,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1707,6 +1719,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1778,6 +1791,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1801,6 +1815,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1871,6 +1886,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1898,6 +1914,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1925,6 +1942,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

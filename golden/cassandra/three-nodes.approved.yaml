@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-logging
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   logback.xml: |
     <!-- The server's log goes to the console only: the files of the image take up to 10 GB. -->
@@ -50,6 +51,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -412,6 +414,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -444,6 +448,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra
 spec:
   type: ClusterIP
   selector:
@@ -468,6 +474,7 @@ metadata:
     app.kubernetes.io/version: "5.0.9"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 3
   selector:
@@ -795,6 +802,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -811,6 +820,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:

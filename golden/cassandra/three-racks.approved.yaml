@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-logging
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   logback.xml: |
     <!-- The server's log goes to the console only: the files of the image take up to 10 GB. -->
@@ -50,6 +51,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -415,6 +417,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -449,6 +453,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1
 spec:
   type: ClusterIP
   selector:
@@ -476,6 +482,7 @@ metadata:
     statefulstack.dev/rack: r1
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 1
   selector:
@@ -808,6 +815,7 @@ metadata:
     statefulstack.dev/rack: r2
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 1
   selector:
@@ -1140,6 +1148,7 @@ metadata:
     statefulstack.dev/rack: r3
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r3 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 1
   selector:
@@ -1468,6 +1477,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -1486,6 +1497,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:

@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-logging
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   logback.xml: |
     <!-- The server's log goes to the console only: the files of the image take up to 10 GB. -->
@@ -50,6 +51,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -418,6 +420,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -452,6 +456,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -486,6 +492,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1
 spec:
   type: ClusterIP
   selector:
@@ -509,6 +517,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2
 spec:
   type: ClusterIP
   selector:
@@ -536,6 +546,7 @@ metadata:
     statefulstack.dev/rack: r1
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 2
   selector:
@@ -874,6 +885,7 @@ metadata:
     statefulstack.dev/rack: r2
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 2
   selector:
@@ -1212,6 +1224,7 @@ metadata:
     statefulstack.dev/rack: r3
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r3 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 2
   selector:
@@ -1550,6 +1563,7 @@ metadata:
     statefulstack.dev/rack: r1
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r1 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 2
   selector:
@@ -1888,6 +1902,7 @@ metadata:
     statefulstack.dev/rack: r2
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r2 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 2
   selector:
@@ -2226,6 +2241,7 @@ metadata:
     statefulstack.dev/rack: r3
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r3 domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 2
   selector:
@@ -2560,6 +2576,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -2578,6 +2596,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:
@@ -2611,6 +2631,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -2629,6 +2651,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:

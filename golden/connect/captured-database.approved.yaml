@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 automountServiceAccountToken: false
 ---
@@ -21,6 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 rules:
 - resources:
@@ -77,6 +79,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 roleRef:
   name: db
@@ -102,6 +105,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: db-config
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 data:
   etc.patroni.collations.sh: |
@@ -734,6 +738,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 data:
   hosts: |
@@ -752,6 +757,7 @@ metadata:
     app.kubernetes.io/name: postgresql
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 data:
   capture.sql: |
@@ -1423,6 +1429,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: db-tls-probe
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -1446,6 +1453,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 data:
   shop.db.json: |
@@ -1487,6 +1495,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: db
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop name=db-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1519,6 +1528,7 @@ metadata:
     statefulstack.dev/patroni: db-patroni
     statefulstack.dev/state: primary
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop name=db
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1547,6 +1557,7 @@ metadata:
     statefulstack.dev/patroni: db-patroni
     statefulstack.dev/state: replica
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop name=db-read
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1574,6 +1585,7 @@ metadata:
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
     statefulstack.dev/patroni: db-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop name=db domain=cluster.local container=db image=timescaledb-ha volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1814,6 +1826,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop domain=cluster.local container=reconcile image=timescaledb-ha
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -1929,6 +1942,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop domain=cluster.local container=resync image=timescaledb-ha
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -2048,6 +2062,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: db-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2068,6 +2083,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: db-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2152,6 +2168,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: db
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop name=db-metrics
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2175,6 +2192,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop domain=cluster.local container=metrics image=postgres-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -2260,6 +2278,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2289,6 +2308,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: db
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop name=db-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2312,6 +2332,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -2383,6 +2404,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2411,6 +2433,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     release: prometheus
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2447,6 +2470,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     release: prometheus
   annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   groups:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: connect-config
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 data:
   api.sh: |
@@ -152,6 +153,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 data:
   metrics.yaml: |
@@ -200,6 +202,7 @@ metadata:
     app.kubernetes.io/name: kafka-connect
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 data:
   Api.java: |
@@ -1047,6 +1050,7 @@ metadata:
     app.kubernetes.io/name: kafka-connect
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 data:
   shop.connect.json: |
@@ -1086,6 +1090,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: connect
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1116,6 +1121,7 @@ metadata:
     app.kubernetes.io/name: kafka-connect
     app.kubernetes.io/version: "4.4.0"
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect domain=cluster.local container=worker image=kafka
     statefulstack.dev/secure: "true"
 spec:
   replicas: 2
@@ -1472,6 +1478,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop domain=cluster.local container=reconcile image=eclipse-temurin
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -1726,6 +1733,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop domain=cluster.local container=resync image=eclipse-temurin
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1983,6 +1991,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2001,6 +2010,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2053,6 +2063,7 @@ metadata:
     app.kubernetes.io/name: kafka-connect
     release: prometheus
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2074,6 +2085,7 @@ metadata:
     app.kubernetes.io/name: kafka-connect
     release: prometheus
   annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 spec:
   groups:

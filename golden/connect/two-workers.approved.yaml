@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: connect-config
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
 data:
   api.sh: |
     # shellcheck shell=bash
@@ -128,6 +129,7 @@ metadata:
     app.kubernetes.io/name: kafka-connect
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
 data:
   Api.java: |
     import com.fasterxml.jackson.databind.*;
@@ -847,6 +849,8 @@ metadata:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect-headless
 spec:
   selector:
     app.kubernetes.io/instance: connect
@@ -870,6 +874,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
     app.kubernetes.io/version: "4.4.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect domain=cluster.local container=worker image=kafka
 spec:
   replicas: 2
   selector:
@@ -1016,6 +1022,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop domain=cluster.local container=reconcile image=eclipse-temurin
 spec:
   backoffLimit: 20
   template:
@@ -1126,6 +1133,8 @@ metadata:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop domain=cluster.local container=resync image=eclipse-temurin
 spec:
   concurrencyPolicy: Forbid
   jobTemplate:
@@ -1239,6 +1248,8 @@ metadata:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
 spec:
   selector:
     matchLabels:
@@ -1255,6 +1266,8 @@ metadata:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
 spec:
   ingress:
   - ports:

@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: ledger-config
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
 data:
   etc.ledger.schema.sql: |
     create table if not exists entries (id bigint primary key);
@@ -25,6 +26,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger-headless
 spec:
   selector:
     app.kubernetes.io/instance: ledger
@@ -47,6 +50,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger
 spec:
   type: ClusterIP
   selector:
@@ -69,6 +74,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
     app.kubernetes.io/version: "2.3.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger domain=cluster.local container=ledger image=ledger volume=data
 spec:
   replicas: 3
   selector:
@@ -330,6 +337,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance domain=cluster.local container=create-schema image=ledger
 spec:
   backoffLimit: 20
   template:
@@ -402,6 +410,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance domain=cluster.local container=load-rates image=curl
 spec:
   backoffLimit: 20
   template:
@@ -471,6 +480,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
 spec:
   selector:
     matchLabels:
@@ -487,6 +498,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
 spec:
   ingress:
   - ports:

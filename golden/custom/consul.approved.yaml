@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: consul
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: consul
+  annotations:
+    statefulstack.dev/description: format=1 stack=consul system=consul namespace=production name=consul-headless
 spec:
   selector:
     app.kubernetes.io/instance: consul
@@ -54,6 +56,8 @@ metadata:
     app.kubernetes.io/instance: consul
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: consul
+  annotations:
+    statefulstack.dev/description: format=1 stack=consul system=consul namespace=production name=consul
 spec:
   type: ClusterIP
   selector:
@@ -86,6 +90,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: consul
     app.kubernetes.io/version: "1.22.1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=consul system=consul namespace=production name=consul domain=cluster.local container=consul image=consul volume=data
 spec:
   replicas: 3
   selector:
@@ -213,6 +219,8 @@ metadata:
     app.kubernetes.io/instance: consul
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: consul
+  annotations:
+    statefulstack.dev/description: format=1 stack=consul system=consul namespace=production
 spec:
   selector:
     matchLabels:
@@ -229,6 +237,8 @@ metadata:
     app.kubernetes.io/instance: consul
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: consul
+  annotations:
+    statefulstack.dev/description: format=1 stack=consul system=consul namespace=production
 spec:
   ingress:
   - ports:

@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: ledger-config
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
 data:
   etc.ledger.ledger.json: |
     {"peers": [{"id": 0, "host": "ledger-0.ledger-headless.finance.svc.cluster.local"},{"id": 1, "host": "ledger-1.ledger-headless.finance.svc.cluster.local"}]}
@@ -27,6 +28,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger-headless
 spec:
   selector:
     app.kubernetes.io/instance: ledger
@@ -59,6 +62,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger
 spec:
   type: ClusterIP
   selector:
@@ -85,6 +90,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger domain=cluster.local container=ledger image=ledger volume=data
 spec:
   replicas: 2
   selector:
@@ -263,6 +270,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
 spec:
   selector:
     matchLabels:
@@ -279,6 +288,8 @@ metadata:
     app.kubernetes.io/instance: ledger
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
+  annotations:
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
 spec:
   ingress:
   - ports:

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production name=orders-headless
 spec:
   selector:
     app.kubernetes.io/instance: orders
@@ -29,6 +31,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production name=orders
 spec:
   type: ClusterIP
   selector:
@@ -51,6 +55,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
     app.kubernetes.io/version: "1.4.2"
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production name=orders domain=cluster.local container=orders image=orders
 spec:
   replicas: 3
   selector:
@@ -165,6 +171,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production
 spec:
   selector:
     matchLabels:
@@ -181,6 +189,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production
 spec:
   ingress:
   - ports:

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: mongodb
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: mongodb
+  annotations:
+    statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production name=mongodb-headless
 spec:
   selector:
     app.kubernetes.io/instance: mongodb
@@ -29,6 +31,8 @@ metadata:
     app.kubernetes.io/instance: mongodb
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: mongodb
+  annotations:
+    statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production name=mongodb
 spec:
   type: ClusterIP
   selector:
@@ -51,6 +55,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: mongodb
     app.kubernetes.io/version: "8.0.16"
+  annotations:
+    statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production name=mongodb domain=cluster.local container=mongodb image=mongo volume=data
 spec:
   replicas: 3
   selector:
@@ -203,6 +209,8 @@ metadata:
     app.kubernetes.io/instance: mongodb
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: mongodb
+  annotations:
+    statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production
 spec:
   selector:
     matchLabels:
@@ -219,6 +227,8 @@ metadata:
     app.kubernetes.io/instance: mongodb
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: mongodb
+  annotations:
+    statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production
 spec:
   ingress:
   - ports:

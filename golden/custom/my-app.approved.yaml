@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: my-app
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: my-app
+  annotations:
+    statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production name=my-app-headless
 spec:
   selector:
     app.kubernetes.io/instance: my-app
@@ -29,6 +31,8 @@ metadata:
     app.kubernetes.io/instance: my-app
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: my-app
+  annotations:
+    statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production name=my-app
 spec:
   type: ClusterIP
   selector:
@@ -51,6 +55,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: my-app
     app.kubernetes.io/version: "1.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production name=my-app domain=cluster.local container=my-app image=my-app
 spec:
   replicas: 3
   selector:
@@ -136,6 +142,8 @@ metadata:
     app.kubernetes.io/instance: my-app
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: my-app
+  annotations:
+    statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production
 spec:
   selector:
     matchLabels:
@@ -152,6 +160,8 @@ metadata:
     app.kubernetes.io/instance: my-app
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: my-app
+  annotations:
+    statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production
 spec:
   ingress:
   - ports:

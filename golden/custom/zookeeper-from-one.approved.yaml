@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:
     app.kubernetes.io/instance: zookeeper
@@ -39,6 +41,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper
 spec:
   type: ClusterIP
   selector:
@@ -61,6 +65,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
     app.kubernetes.io/version: "3.9.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper domain=cluster.local container=zookeeper image=zookeeper volume=data
 spec:
   replicas: 3
   selector:
@@ -200,6 +206,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   selector:
     matchLabels:
@@ -216,6 +224,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   ingress:
   - ports:

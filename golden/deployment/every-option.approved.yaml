@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: quotes-config
+    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop
 data:
   etc.quotes.quotes.conf: |
     max_connection_age = 5m
@@ -25,6 +26,8 @@ metadata:
     app.kubernetes.io/instance: quotes
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: quotes
+  annotations:
+    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop name=quotes-headless
 spec:
   selector:
     app.kubernetes.io/instance: quotes
@@ -51,6 +54,8 @@ metadata:
     app.kubernetes.io/instance: quotes
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: quotes
+  annotations:
+    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop name=quotes
 spec:
   type: ClusterIP
   selector:
@@ -78,6 +83,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: quotes
     app.kubernetes.io/version: "4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop domain=cluster.local container=quotes image=quotes
 spec:
   replicas: 6
   selector:
@@ -211,6 +218,8 @@ metadata:
     app.kubernetes.io/instance: quotes
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: quotes
+  annotations:
+    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop
 spec:
   selector:
     matchLabels:
@@ -227,6 +236,8 @@ metadata:
     app.kubernetes.io/instance: quotes
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: quotes
+  annotations:
+    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop
 spec:
   ingress:
   - ports:

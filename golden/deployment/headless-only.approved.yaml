@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: grpc-service
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: grpc-service
+  annotations:
+    statefulstack.dev/description: format=1 stack=grpc-service system=grpc-service namespace=production name=grpc-service-headless
 spec:
   selector:
     app.kubernetes.io/instance: grpc-service
@@ -29,6 +31,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: grpc-service
     app.kubernetes.io/version: "1.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=grpc-service system=grpc-service namespace=production domain=cluster.local container=grpc-service image=grpc-service
 spec:
   replicas: 3
   selector:

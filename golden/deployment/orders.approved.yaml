@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production name=orders-headless
 spec:
   selector:
     app.kubernetes.io/instance: orders
@@ -28,6 +30,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production name=orders
 spec:
   type: ClusterIP
   selector:
@@ -50,6 +54,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
     app.kubernetes.io/version: "2.3.1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production domain=cluster.local container=orders image=orders
 spec:
   replicas: 3
   selector:
@@ -145,6 +151,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production
 spec:
   selector:
     matchLabels:
@@ -161,6 +169,8 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
+  annotations:
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production
 spec:
   ingress:
   - ports:

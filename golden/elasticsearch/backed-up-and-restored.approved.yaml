@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   initial-master-nodes: search-0,search-1,search-2
@@ -23,6 +24,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   gate.sh: |
@@ -254,6 +256,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -447,6 +450,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   agent.sh: |
@@ -1158,6 +1162,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1194,6 +1199,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1221,6 +1227,7 @@ metadata:
     app.kubernetes.io/version: "9.5.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search domain=cluster.local container=elasticsearch image=elasticsearch volume=data backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1725,6 +1732,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=reconcile image=elasticsearch
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -1810,6 +1818,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=resync image=elasticsearch
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1897,6 +1906,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=restore image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -2083,6 +2093,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=first-backup image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -2283,6 +2294,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=backup image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -2487,6 +2499,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=restore-test image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -2692,6 +2705,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2712,6 +2726,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:

@@ -10,6 +10,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop
 data:
   initial-master-nodes: search-master-0,search-master-1,search-master-2
 ---
@@ -26,6 +27,7 @@ metadata:
   annotations:
     example.com/owner: shop@example.com
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -259,6 +261,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop name=search-master-headless
 spec:
   selector:
     app.kubernetes.io/component: search-master
@@ -296,6 +299,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop name=search-data-headless
 spec:
   selector:
     app.kubernetes.io/component: search-data
@@ -333,6 +337,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop name=search
 spec:
   type: ClusterIP
   selector:
@@ -360,6 +365,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop name=search-master domain=cluster.local container=elasticsearch image=search volume=data
 spec:
   replicas: 5
   selector:
@@ -652,6 +658,7 @@ metadata:
   annotations:
     example.com/owner: shop@example.com
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop name=search-data domain=cluster.local container=elasticsearch image=search volume=data
 spec:
   replicas: 4
   selector:
@@ -958,6 +965,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop
 spec:
   selector:
     matchLabels:
@@ -979,6 +987,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop
 spec:
   ingress:
   - ports:
@@ -1014,6 +1023,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop
 spec:
   selector:
     matchLabels:
@@ -1035,6 +1045,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop
 spec:
   ingress:
   - ports:

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   initial-master-nodes: elasticsearch-10,elasticsearch-11,elasticsearch-12
 ---
@@ -21,6 +23,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -250,6 +253,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-headless
 spec:
   selector:
     app.kubernetes.io/component: elasticsearch
@@ -284,6 +289,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch
 spec:
   type: ClusterIP
   selector:
@@ -310,6 +317,7 @@ metadata:
     app.kubernetes.io/version: "9.5.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch domain=cluster.local container=elasticsearch image=elasticsearch volume=data
 spec:
   replicas: 3
   selector:
@@ -551,6 +559,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   selector:
     matchLabels:
@@ -569,6 +579,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:

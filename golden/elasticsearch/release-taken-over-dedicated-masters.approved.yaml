@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -239,6 +240,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-master-headless
 spec:
   selector:
     app.kubernetes.io/component: master
@@ -273,6 +276,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-data-headless
 spec:
   selector:
     app.kubernetes.io/component: data
@@ -307,6 +312,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch
 spec:
   type: ClusterIP
   selector:
@@ -332,6 +339,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
     app.kubernetes.io/version: "9.2.4"
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-master domain=cluster.local container=elasticsearch image=elasticsearch volume=data
     statefulstack.dev/takes-over: elasticsearch
 spec:
   replicas: 3
@@ -557,6 +565,7 @@ metadata:
     app.kubernetes.io/version: "9.2.4"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-data domain=cluster.local container=elasticsearch image=elasticsearch volume=data
     statefulstack.dev/takes-over: elasticsearch
 spec:
   replicas: 3
@@ -793,6 +802,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   selector:
     matchLabels:
@@ -811,6 +822,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:
@@ -843,6 +856,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   selector:
     matchLabels:
@@ -861,6 +876,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:

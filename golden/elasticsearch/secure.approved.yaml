@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   initial-master-nodes: elasticsearch-0,elasticsearch-1,elasticsearch-2
@@ -23,6 +24,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   gate.sh: |
@@ -254,6 +256,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -455,6 +458,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: elasticsearch-tls-probe
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -478,6 +482,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.elasticsearch.json: |
@@ -517,6 +522,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -553,6 +559,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -580,6 +587,7 @@ metadata:
     app.kubernetes.io/version: "9.5.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch domain=cluster.local container=elasticsearch image=elasticsearch volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -857,6 +865,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production domain=cluster.local container=reconcile image=elasticsearch
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -958,6 +967,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production domain=cluster.local container=resync image=elasticsearch
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1062,6 +1072,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1082,6 +1093,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1158,6 +1170,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-metrics
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1181,6 +1194,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production domain=cluster.local container=metrics image=elasticsearch-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1264,6 +1278,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1293,6 +1308,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1316,6 +1332,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1386,6 +1403,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1413,6 +1431,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1440,6 +1459,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

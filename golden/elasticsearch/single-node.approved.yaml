@@ -8,6 +8,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=dev name=elasticsearch-headless
 spec:
   selector:
     app.kubernetes.io/component: elasticsearch
@@ -37,6 +39,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=dev name=elasticsearch
 spec:
   type: ClusterIP
   selector:
@@ -63,6 +67,7 @@ metadata:
     app.kubernetes.io/version: "9.5.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=dev name=elasticsearch domain=cluster.local container=elasticsearch image=elasticsearch volume=data
 spec:
   replicas: 1
   selector:
@@ -250,6 +255,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=dev
 spec:
   ingress:
   - ports:

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   initial-master-nodes: elasticsearch-master-0,elasticsearch-master-1,elasticsearch-master-2
 ---
@@ -21,6 +23,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -251,6 +254,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-master-headless
 spec:
   selector:
     app.kubernetes.io/component: elasticsearch-master
@@ -285,6 +290,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-data-headless
 spec:
   selector:
     app.kubernetes.io/component: elasticsearch-data
@@ -319,6 +326,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch
 spec:
   type: ClusterIP
   selector:
@@ -343,6 +352,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     app.kubernetes.io/version: "9.5.7"
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-master domain=cluster.local container=elasticsearch image=elasticsearch volume=data
 spec:
   replicas: 3
   selector:
@@ -567,6 +578,7 @@ metadata:
     app.kubernetes.io/version: "9.5.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-data domain=cluster.local container=elasticsearch image=elasticsearch volume=data
 spec:
   replicas: 4
   selector:
@@ -802,6 +814,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   selector:
     matchLabels:
@@ -820,6 +834,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:
@@ -852,6 +868,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   selector:
     matchLabels:
@@ -870,6 +888,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:

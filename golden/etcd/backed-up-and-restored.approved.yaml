@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: etcd
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 data:
   agent.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
@@ -722,6 +723,8 @@ metadata:
     app.kubernetes.io/name: etcd
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:
     app.kubernetes.io/instance: etcd
@@ -754,6 +757,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd
 spec:
   type: ClusterIP
   selector:
@@ -776,6 +781,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.17
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data backup=s3://backups/eu1/production/etcd endpoint=https://s3.example.com
 spec:
   replicas: 3
   selector:
@@ -1082,6 +1089,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production domain=cluster.local container=restore image=etcd backup=s3://backups/eu1/production/etcd endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -1248,6 +1256,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production domain=cluster.local container=first-backup image=etcd backup=s3://backups/eu1/production/etcd endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -1432,6 +1441,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production domain=cluster.local container=backup image=etcd backup=s3://backups/eu1/production/etcd endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -1620,6 +1631,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production domain=cluster.local container=restore-test image=etcd backup=s3://backups/eu1/production/etcd endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -1816,6 +1829,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   selector:
     matchLabels:
@@ -1832,6 +1847,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   ingress:
   - ports:

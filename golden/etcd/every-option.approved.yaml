@@ -9,6 +9,8 @@ metadata:
     app.kubernetes.io/name: etcd
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: store
+  annotations:
+    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform name=store-headless
 spec:
   selector:
     app.kubernetes.io/instance: store
@@ -41,6 +43,8 @@ metadata:
     app.kubernetes.io/instance: store
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform name=store
 spec:
   type: ClusterIP
   selector:
@@ -63,6 +67,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.17
+  annotations:
+    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform name=store domain=cluster.local container=store image=etcd volume=data
 spec:
   replicas: 5
   selector:
@@ -207,6 +213,8 @@ metadata:
     app.kubernetes.io/instance: store
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform
 spec:
   selector:
     matchLabels:
@@ -223,6 +231,8 @@ metadata:
     app.kubernetes.io/instance: store
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform
 spec:
   ingress:
   - ports:

@@ -10,6 +10,8 @@ metadata:
     app.kubernetes.io/name: etcd
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:
     app.kubernetes.io/component: etcd
@@ -44,6 +46,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd
 spec:
   type: ClusterIP
   selector:
@@ -69,6 +73,7 @@ metadata:
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.4
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data
     statefulstack.dev/takes-over: etcd
 spec:
   replicas: 3
@@ -218,6 +223,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   selector:
     matchLabels:
@@ -236,6 +243,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   ingress:
   - ports:

@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: etcd
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -259,6 +260,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: etcd-tls-probe
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -282,6 +284,7 @@ metadata:
     app.kubernetes.io/name: etcd
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.etcd.json: |
@@ -322,6 +325,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -356,6 +360,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -380,6 +385,7 @@ metadata:
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.17
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -558,6 +564,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production domain=cluster.local container=reconcile image=etcd
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -689,6 +696,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production domain=cluster.local container=resync image=etcd
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -823,6 +831,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -841,6 +850,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -910,6 +920,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -933,6 +944,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1003,6 +1015,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1030,6 +1043,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1057,6 +1071,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

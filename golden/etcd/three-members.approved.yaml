@@ -9,6 +9,8 @@ metadata:
     app.kubernetes.io/name: etcd
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:
     app.kubernetes.io/instance: etcd
@@ -41,6 +43,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd
 spec:
   type: ClusterIP
   selector:
@@ -63,6 +67,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.17
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data
 spec:
   replicas: 3
   selector:
@@ -206,6 +212,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   selector:
     matchLabels:
@@ -222,6 +230,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: kafka-files
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   before-stop.sh: |
     # Runs before the node is told to stop, while it still serves: waits until the others can do without it.
@@ -89,6 +90,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -366,6 +368,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:
     app.kubernetes.io/instance: kafka
@@ -403,6 +407,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
   selector:
@@ -425,6 +431,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "3.9.1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka domain=cluster.local container=kafka image=kafka volume=data
 spec:
   replicas: 3
   selector:
@@ -632,6 +640,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -648,6 +658,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: kafka-files
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   before-stop.sh: |
     # Runs before the node is told to stop, while it still serves: waits until the others can do without it.
@@ -90,6 +91,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -330,6 +332,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:
     app.kubernetes.io/component: controller
@@ -359,6 +363,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker-headless
 spec:
   selector:
     app.kubernetes.io/component: broker
@@ -393,6 +399,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
   selector:
@@ -417,6 +425,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "7.6.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=cp-kafka volume=data
 spec:
   replicas: 3
   selector:
@@ -614,6 +624,7 @@ metadata:
     app.kubernetes.io/version: "7.6.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=cp-kafka volume=data
 spec:
   replicas: 5
   selector:
@@ -874,6 +885,7 @@ metadata:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=scram-users image=cp-kafka
 spec:
   backoffLimit: 20
   template:
@@ -979,6 +991,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=certificates image=cp-kafka
 spec:
   concurrencyPolicy: Forbid
   jobTemplate:
@@ -1076,6 +1089,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -1094,6 +1109,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:
@@ -1124,6 +1141,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -1142,6 +1161,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:

@@ -15,6 +15,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: orders-files
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop
 data:
   before-stop.sh: |
     # Runs before the node is told to stop, while it still serves: waits until the others can do without it.
@@ -100,6 +101,7 @@ metadata:
   annotations:
     example.com/owner: shop@example.com
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -380,6 +382,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop name=orders-headless
 spec:
   selector:
     app.kubernetes.io/instance: orders
@@ -420,6 +423,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop name=orders
 spec:
   type: ClusterIP
   selector:
@@ -445,6 +449,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop name=orders domain=cluster.local container=kafka image=broker volume=data
 spec:
   replicas: 3
   selector:
@@ -696,6 +701,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop
 spec:
   selector:
     matchLabels:
@@ -715,6 +721,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: kafka-files
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   before-stop.sh: |
     # Runs before the node is told to stop, while it still serves: waits until the others can do without it.
@@ -96,6 +97,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -336,6 +338,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:
     app.kubernetes.io/component: controller
@@ -365,6 +369,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker-headless
 spec:
   selector:
     app.kubernetes.io/component: broker
@@ -399,6 +405,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
   selector:
@@ -423,6 +431,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "4.4.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=kafka volume=data
 spec:
   replicas: 3
   selector:
@@ -621,6 +631,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "4.4.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=kafka volume=data
 spec:
   replicas: 3
   selector:
@@ -837,6 +849,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -855,6 +869,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:
@@ -885,6 +901,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -903,6 +921,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:

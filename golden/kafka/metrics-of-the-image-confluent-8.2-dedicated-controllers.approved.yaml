@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: kafka-files
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   before-stop.sh: |
     # Runs before the node is told to stop, while it still serves: waits until the others can do without it.
@@ -81,6 +82,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   metrics.yaml: |
     rules:
@@ -97,6 +100,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -339,6 +343,8 @@ metadata:
     app.kubernetes.io/name: kafka
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:
     app.kubernetes.io/component: controller
@@ -375,6 +381,8 @@ metadata:
     app.kubernetes.io/name: kafka
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker-headless
 spec:
   selector:
     app.kubernetes.io/component: broker
@@ -414,6 +422,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
   selector:
@@ -438,6 +448,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "8.2.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=cp-kafka volume=data
 spec:
   replicas: 3
   selector:
@@ -646,6 +658,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "8.2.0"
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=cp-kafka volume=data
 spec:
   replicas: 3
   selector:
@@ -870,6 +884,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -888,6 +904,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:
@@ -921,6 +939,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -939,6 +959,8 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:

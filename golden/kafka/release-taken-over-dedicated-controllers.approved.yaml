@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: kafka-files
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   before-stop.sh: |
     # Runs before the node is told to stop, while it still serves: waits until the others can do without it.
@@ -100,6 +101,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -341,6 +343,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:
     app.kubernetes.io/component: controller-eligible
@@ -372,6 +376,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker-headless
 spec:
   selector:
     app.kubernetes.io/component: broker
@@ -408,6 +414,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
   selector:
@@ -436,6 +444,7 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=kafka volume=data
     statefulstack.dev/takes-over: kafka
 spec:
   replicas: 3
@@ -660,6 +669,7 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=kafka volume=data
     statefulstack.dev/takes-over: kafka
 spec:
   replicas: 5
@@ -914,6 +924,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -934,6 +946,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:
@@ -966,6 +980,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
     matchLabels:
@@ -986,6 +1002,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: kafka-files
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   before-stop.sh: |
@@ -91,6 +92,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   gate.sh: |
@@ -333,6 +335,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   Acls.java: |
@@ -1076,6 +1079,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   commonName: kafka
@@ -1107,6 +1111,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1138,6 +1143,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1174,6 +1180,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1199,6 +1206,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-bootstrap
     statefulstack.dev/secure: "true"
 spec:
   type: LoadBalancer
@@ -1225,6 +1233,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-100
     statefulstack.dev/secure: "true"
 spec:
   type: LoadBalancer
@@ -1252,6 +1261,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-101
     statefulstack.dev/secure: "true"
 spec:
   type: LoadBalancer
@@ -1279,6 +1289,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-102
     statefulstack.dev/secure: "true"
 spec:
   type: LoadBalancer
@@ -1308,6 +1319,7 @@ metadata:
     app.kubernetes.io/version: "8.2.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=cp-kafka volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1540,6 +1552,7 @@ metadata:
     app.kubernetes.io/version: "8.2.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=cp-kafka volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1846,6 +1859,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=certificates image=cp-kafka
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1945,6 +1959,7 @@ metadata:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=reconcile image=eclipse-temurin
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -2079,6 +2094,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=resync image=eclipse-temurin
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -2216,6 +2232,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2236,6 +2253,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2268,6 +2286,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2288,6 +2307,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: kafka-files
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   before-stop.sh: |
@@ -103,6 +104,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   metrics.yaml: |
@@ -270,6 +272,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   gate.sh: |
@@ -557,6 +560,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   Acls.java: |
@@ -1310,6 +1314,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: kafka-tls-probe
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -1333,6 +1338,7 @@ metadata:
     app.kubernetes.io/name: kafka
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.kafka.json: |
@@ -1373,6 +1379,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1417,6 +1424,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1442,6 +1450,7 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka domain=cluster.local container=kafka image=kafka volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1763,6 +1772,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=certificates image=kafka
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1862,6 +1872,7 @@ metadata:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=reconcile image=eclipse-temurin
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -2008,6 +2019,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=resync image=eclipse-temurin
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -2156,6 +2168,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2174,6 +2187,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2255,6 +2269,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2278,6 +2293,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -2348,6 +2364,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2375,6 +2392,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2402,6 +2420,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

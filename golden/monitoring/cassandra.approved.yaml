@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cassandra-logging
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   logback.xml: |
     <!-- The server's log goes to the console only: the files of the image take up to 10 GB. -->
@@ -48,6 +49,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   metrics.yaml: |
     # What Prometheus gets of the server. The agent reads this file again when it changes; nothing restarts.
@@ -124,6 +127,7 @@ metadata:
     app.kubernetes.io/name: cassandra
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -487,6 +491,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     grafana_dashboard: "1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   production.cassandra.json: |
     {
@@ -525,6 +531,8 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
 spec:
   selector:
     app.kubernetes.io/instance: cassandra
@@ -562,6 +570,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra
 spec:
   type: ClusterIP
   selector:
@@ -586,6 +596,7 @@ metadata:
     app.kubernetes.io/version: "5.0.9"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra domain=cluster.local container=cassandra image=cassandra volume=data
 spec:
   replicas: 3
   selector:
@@ -951,6 +962,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -967,6 +980,8 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   ingress:
   - ports:
@@ -1006,6 +1021,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   selector:
     matchLabels:
@@ -1025,6 +1042,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 spec:
   groups:
   - name: production/cassandra

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   initial-master-nodes: elasticsearch-0,elasticsearch-1,elasticsearch-2
 ---
@@ -21,6 +23,7 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -254,6 +257,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: elasticsearch-tls-probe
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   modules.yaml: |
     modules:
@@ -275,6 +279,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     grafana_dashboard: "1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 data:
   production.elasticsearch.json: |
     {
@@ -312,6 +318,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-headless
 spec:
   selector:
     app.kubernetes.io/component: elasticsearch
@@ -346,6 +354,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch
 spec:
   type: ClusterIP
   selector:
@@ -372,6 +382,7 @@ metadata:
     app.kubernetes.io/version: "9.5.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch domain=cluster.local container=elasticsearch image=elasticsearch volume=data
 spec:
   replicas: 3
   selector:
@@ -640,6 +651,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   selector:
     matchLabels:
@@ -658,6 +671,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:
@@ -708,6 +723,8 @@ metadata:
     app.kubernetes.io/name: elasticsearch
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-metrics
 spec:
   selector:
     app.kubernetes.io/instance: elasticsearch
@@ -729,6 +746,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production domain=cluster.local container=metrics image=elasticsearch-exporter
 spec:
   replicas: 1
   selector:
@@ -811,6 +830,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:
@@ -838,6 +859,8 @@ metadata:
     app.kubernetes.io/name: elasticsearch
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-tls-probe
 spec:
   selector:
     app.kubernetes.io/instance: elasticsearch
@@ -859,6 +882,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
 spec:
   replicas: 1
   selector:
@@ -927,6 +952,8 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   ingress:
   - ports:
@@ -953,6 +980,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   selector:
     matchLabels:
@@ -979,6 +1008,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
 spec:
   groups:
   - name: production/elasticsearch

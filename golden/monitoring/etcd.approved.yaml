@@ -8,6 +8,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
     grafana_dashboard: "1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 data:
   production.etcd.json: |
     {
@@ -46,6 +48,8 @@ metadata:
     app.kubernetes.io/name: etcd
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:
     app.kubernetes.io/instance: etcd
@@ -78,6 +82,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd
 spec:
   type: ClusterIP
   selector:
@@ -100,6 +106,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.17
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data
 spec:
   replicas: 3
   selector:
@@ -243,6 +251,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   selector:
     matchLabels:
@@ -259,6 +269,8 @@ metadata:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   ingress:
   - ports:
@@ -296,6 +308,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   selector:
     matchLabels:
@@ -315,6 +329,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
 spec:
   groups:
   - name: production/etcd

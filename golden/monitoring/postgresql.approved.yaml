@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -18,6 +20,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 rules:
 - resources:
   - configmaps
@@ -72,6 +76,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 roleRef:
   name: postgresql
   kind: Role
@@ -96,6 +102,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: postgresql-config
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 data:
   etc.patroni.collations.sh: |
     # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
@@ -514,6 +521,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 data:
   hosts: |
     postgresql-0.postgresql-headless.production.svc.cluster.local
@@ -534,6 +543,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: postgresql-tls-probe
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 data:
   modules.yaml: |
     modules:
@@ -555,6 +565,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     grafana_dashboard: "1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 data:
   production.postgresql.json: |
     {
@@ -594,6 +606,8 @@ metadata:
     statefulstack.dev/patroni: postgresql-patroni
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production name=postgresql-headless
 spec:
   selector:
     app.kubernetes.io/instance: postgresql
@@ -624,6 +638,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: postgresql-patroni
     statefulstack.dev/state: primary
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production name=postgresql
 spec:
   type: ClusterIP
   selector:
@@ -650,6 +666,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: postgresql-patroni
     statefulstack.dev/state: replica
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production name=postgresql-read
 spec:
   type: ClusterIP
   selector:
@@ -675,6 +693,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
     statefulstack.dev/patroni: postgresql-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production name=postgresql domain=cluster.local container=postgresql image=timescaledb-ha volume=data
 spec:
   replicas: 3
   selector:
@@ -888,6 +908,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: postgresql-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 spec:
   selector:
     matchLabels:
@@ -906,6 +928,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: postgresql-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 spec:
   ingress:
   - ports:
@@ -961,6 +985,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production name=postgresql-metrics
 spec:
   selector:
     app.kubernetes.io/instance: postgresql
@@ -982,6 +1008,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production domain=cluster.local container=metrics image=postgres-exporter
 spec:
   replicas: 1
   selector:
@@ -1060,6 +1088,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 spec:
   ingress:
   - ports:
@@ -1087,6 +1117,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production name=postgresql-tls-probe
 spec:
   selector:
     app.kubernetes.io/instance: postgresql
@@ -1108,6 +1140,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
 spec:
   replicas: 1
   selector:
@@ -1177,6 +1211,8 @@ metadata:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 spec:
   ingress:
   - ports:
@@ -1203,6 +1239,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 spec:
   selector:
     matchLabels:
@@ -1230,6 +1268,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 spec:
   groups:
   - name: production/postgresql

@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: queue-config
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production
 data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = queue
@@ -47,6 +48,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -303,6 +305,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: queue-tls-probe
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production
 data:
   modules.yaml: |
     modules:
@@ -323,6 +326,8 @@ metadata:
     app.kubernetes.io/instance: queue
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production
 data:
   rules.yaml: |
     groups:
@@ -485,6 +490,8 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: queue
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production name=queue-headless
 spec:
   selector:
     app.kubernetes.io/instance: queue
@@ -537,6 +544,8 @@ metadata:
     app.kubernetes.io/instance: queue
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production name=queue
 spec:
   type: ClusterIP
   selector:
@@ -564,6 +573,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/version: 4.3.8-management
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production name=queue domain=cluster.local container=queue image=rabbitmq volume=data
 spec:
   replicas: 1
   selector:
@@ -766,6 +777,8 @@ metadata:
     app.kubernetes.io/instance: queue
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production
 spec:
   ingress:
   - ports:
@@ -823,6 +836,8 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: queue
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production name=queue-tls-probe
 spec:
   selector:
     app.kubernetes.io/instance: queue
@@ -844,6 +859,8 @@ metadata:
     app.kubernetes.io/instance: queue
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
 spec:
   replicas: 1
   selector:
@@ -912,6 +929,8 @@ metadata:
     app.kubernetes.io/instance: queue
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production
 spec:
   ingress:
   - ports:

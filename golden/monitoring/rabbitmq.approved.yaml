@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = rabbitmq
@@ -40,6 +41,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -292,6 +294,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     grafana_dashboard: "1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   production.rabbitmq.json: |
     {
@@ -330,6 +334,8 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
 spec:
   selector:
     app.kubernetes.io/instance: rabbitmq
@@ -382,6 +388,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq
 spec:
   type: ClusterIP
   selector:
@@ -409,6 +417,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/version: 4.3.8-management
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq domain=cluster.local container=rabbitmq image=rabbitmq volume=data
 spec:
   replicas: 3
   selector:
@@ -620,6 +630,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   selector:
     matchLabels:
@@ -636,6 +648,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   ingress:
   - ports:
@@ -684,6 +698,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   selector:
     matchLabels:
@@ -703,6 +719,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   groups:
   - name: production/rabbitmq

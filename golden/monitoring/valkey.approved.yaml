@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: valkey-config
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -311,6 +312,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 data:
   hosts: |
     valkey-0.valkey-headless.production.svc.cluster.local
@@ -332,6 +335,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: valkey-sentinel-config
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -423,6 +427,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     grafana_dashboard: "1"
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 data:
   production.valkey.json: |
     {
@@ -460,6 +466,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -491,6 +499,8 @@ metadata:
     app.kubernetes.io/name: valkey
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey-metrics-headless
 spec:
   selector:
     app.kubernetes.io/component: metrics
@@ -515,6 +525,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -539,6 +551,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -563,6 +577,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey domain=cluster.local container=valkey image=valkey volume=data
 spec:
   replicas: 3
   selector:
@@ -760,6 +776,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: v1.86.0
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey-metrics domain=cluster.local container=valkey-metrics image=redis_exporter
 spec:
   replicas: 3
   selector:
@@ -870,6 +888,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey-sentinel domain=cluster.local container=valkey-sentinel image=valkey volume=data
 spec:
   replicas: 3
   selector:
@@ -1026,6 +1046,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -1044,6 +1066,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -1075,6 +1099,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -1093,6 +1119,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -1120,6 +1148,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -1138,6 +1168,8 @@ metadata:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -1161,6 +1193,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -1180,6 +1214,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     release: kube-prometheus-stack
+  annotations:
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 spec:
   groups:
   - name: production/valkey

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -18,6 +20,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 rules:
 - resources:
   - configmaps
@@ -72,6 +76,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 roleRef:
   name: shop
   kind: Role
@@ -96,6 +102,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   etc.patroni.collations.sh: |
     # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
@@ -511,6 +518,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   hosts: |
     shop-0.shop-headless.production.svc.cluster.local
@@ -528,6 +537,7 @@ metadata:
     app.kubernetes.io/name: postgresql
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   agent.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
@@ -1455,6 +1465,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
 spec:
   selector:
     app.kubernetes.io/instance: shop
@@ -1490,6 +1502,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: primary
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop
 spec:
   type: ClusterIP
   selector:
@@ -1516,6 +1530,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: replica
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-read
 spec:
   type: ClusterIP
   selector:
@@ -1541,6 +1557,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop domain=cluster.local container=shop image=timescaledb-ha volume=data backup=s3://backups/eu1/production/shop endpoint=https://s3.example.com
 spec:
   replicas: 3
   selector:
@@ -2108,6 +2126,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=first-backup image=timescaledb-ha backup=s3://backups/eu1/production/shop endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -2288,6 +2307,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=backup image=timescaledb-ha backup=s3://backups/eu1/production/shop endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2472,6 +2493,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=restore-test image=timescaledb-ha backup=s3://backups/eu1/production/shop endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2670,6 +2693,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   selector:
     matchLabels:
@@ -2688,6 +2713,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   ingress:
   - ports:

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -18,6 +20,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 rules:
 - resources:
   - configmaps
@@ -72,6 +76,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 roleRef:
   name: shop
   kind: Role
@@ -96,6 +102,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   etc.patroni.collations.sh: |
     # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
@@ -521,6 +528,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   hosts: |
     shop-0.shop-headless.production.svc.cluster.local
@@ -536,6 +545,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   commonName: shop
   dnsNames:
@@ -566,6 +577,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
 spec:
   selector:
     app.kubernetes.io/instance: shop
@@ -596,6 +609,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: primary
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop
 spec:
   type: ClusterIP
   selector:
@@ -622,6 +637,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: replica
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-read
 spec:
   type: ClusterIP
   selector:
@@ -647,6 +664,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop domain=cluster.local container=shop image=timescaledb-ha volume=data
 spec:
   replicas: 3
   selector:
@@ -870,6 +889,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   selector:
     matchLabels:
@@ -888,6 +909,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   ingress:
   - ports:

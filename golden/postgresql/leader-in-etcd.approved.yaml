@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   etc.patroni.collations.sh: |
     # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
@@ -420,6 +421,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   hosts: |
     shop-0.shop-headless.production.svc.cluster.local
@@ -436,6 +439,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
 spec:
   selector:
     app.kubernetes.io/instance: shop
@@ -465,6 +470,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-read
 spec:
   type: ClusterIP
   selector:
@@ -489,6 +496,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop domain=cluster.local container=shop image=timescaledb-ha volume=data
 spec:
   replicas: 3
   selector:
@@ -698,6 +707,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   selector:
     matchLabels:
@@ -716,6 +727,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   ingress:
   - ports:

@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 automountServiceAccountToken: false
 ---
@@ -21,6 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 rules:
 - resources:
@@ -77,6 +79,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 roleRef:
   name: shop
@@ -102,6 +105,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.patroni.collations.sh: |
@@ -576,6 +580,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   hosts: |
@@ -597,6 +602,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: shop-pooler-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.pooler.pgbouncer.ini: |
@@ -784,6 +790,7 @@ metadata:
     app.kubernetes.io/name: postgresql
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -1352,6 +1359,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: shop-tls-probe
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -1375,6 +1383,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.shop.json: |
@@ -1418,6 +1427,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1450,6 +1460,7 @@ metadata:
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: primary
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1478,6 +1489,7 @@ metadata:
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: replica
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-read
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1504,6 +1516,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-pooler
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1531,6 +1544,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-pooler-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1557,6 +1571,7 @@ metadata:
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: primary
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-external
     statefulstack.dev/external-host: db.example.com
     statefulstack.dev/secure: "true"
 spec:
@@ -1590,6 +1605,7 @@ metadata:
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop domain=cluster.local container=shop image=timescaledb-ha volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1819,6 +1835,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=shop-pooler image=timescaledb-ha
     statefulstack.dev/secure: "true"
 spec:
   replicas: 2
@@ -1977,6 +1994,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=reconcile image=timescaledb-ha
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -2093,6 +2111,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=resync image=timescaledb-ha
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -2213,6 +2232,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2233,6 +2253,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2321,6 +2342,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2341,6 +2363,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2382,6 +2405,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-metrics
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2405,6 +2429,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=metrics image=postgres-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -2490,6 +2515,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2519,6 +2545,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2542,6 +2569,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -2613,6 +2641,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2640,6 +2669,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2676,6 +2706,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

@@ -7,6 +7,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -18,6 +20,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 rules:
 - resources:
   - configmaps
@@ -72,6 +76,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 roleRef:
   name: shop-postgresql
   kind: Role
@@ -96,6 +102,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: shop-postgresql-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   etc.patroni.collations.sh: |
     # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
@@ -508,6 +515,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   hosts: |
     shop-postgresql-0.shop-postgresql-headless.production.svc.cluster.local
@@ -525,6 +534,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-postgresql-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-postgresql-headless
 spec:
   selector:
     app.kubernetes.io/component: primary
@@ -557,6 +568,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-postgresql-patroni
     statefulstack.dev/state: primary
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-postgresql
 spec:
   type: ClusterIP
   selector:
@@ -585,6 +598,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-postgresql-patroni
     statefulstack.dev/state: replica
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-postgresql-read
 spec:
   type: ClusterIP
   selector:
@@ -613,6 +628,7 @@ metadata:
     app.kubernetes.io/version: pg17.10-ts2.28.2-oss
     statefulstack.dev/patroni: shop-postgresql-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-postgresql domain=cluster.local container=shop-postgresql image=timescaledb-ha volume=data
     statefulstack.dev/takes-over: shop
 spec:
   replicas: 3
@@ -826,6 +842,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-postgresql-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   selector:
     matchLabels:
@@ -846,6 +864,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-postgresql-patroni
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 spec:
   ingress:
   - ports:

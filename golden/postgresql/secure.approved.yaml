@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 automountServiceAccountToken: false
 ---
@@ -21,6 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 rules:
 - resources:
@@ -77,6 +79,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 roleRef:
   name: shop
@@ -102,6 +105,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.patroni.collations.sh: |
@@ -573,6 +577,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   hosts: |
@@ -591,6 +596,7 @@ metadata:
     app.kubernetes.io/name: postgresql
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -1157,6 +1163,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: shop-tls-probe
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -1180,6 +1187,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.shop.json: |
@@ -1221,6 +1229,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1253,6 +1262,7 @@ metadata:
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: primary
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1281,6 +1291,7 @@ metadata:
     statefulstack.dev/patroni: shop-patroni
     statefulstack.dev/state: replica
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-read
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -1308,6 +1319,7 @@ metadata:
     app.kubernetes.io/version: pg18.7-ts2.32.1-oss
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop domain=cluster.local container=shop image=timescaledb-ha volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1537,6 +1549,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=reconcile image=timescaledb-ha
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -1650,6 +1663,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=resync image=timescaledb-ha
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1767,6 +1781,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1787,6 +1802,7 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1868,6 +1884,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-metrics
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1891,6 +1908,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=metrics image=postgres-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1976,6 +1994,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2005,6 +2024,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2028,6 +2048,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -2099,6 +2120,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -2126,6 +2148,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -2161,6 +2184,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
   annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = rabbitmq
@@ -40,6 +41,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -293,6 +295,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   agent.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
@@ -1092,6 +1095,8 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
 spec:
   selector:
     app.kubernetes.io/instance: rabbitmq
@@ -1144,6 +1149,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq
 spec:
   type: ClusterIP
   selector:
@@ -1171,6 +1178,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/version: 4.3.8-management
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq domain=cluster.local container=rabbitmq image=rabbitmq volume=data backup=s3://backups/eu1/production/rabbitmq endpoint=https://s3.example.com
 spec:
   replicas: 3
   selector:
@@ -1385,6 +1394,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production domain=cluster.local container=restore image=rabbitmq backup=s3://backups/eu1/production/rabbitmq endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -1594,6 +1604,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production domain=cluster.local container=first-backup image=rabbitmq backup=s3://backups/eu1/production/rabbitmq endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -1816,6 +1827,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production domain=cluster.local container=backup image=rabbitmq backup=s3://backups/eu1/production/rabbitmq endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2042,6 +2055,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production domain=cluster.local container=restore-test image=rabbitmq backup=s3://backups/eu1/production/rabbitmq endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2281,6 +2296,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   selector:
     matchLabels:
@@ -2297,6 +2314,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   ingress:
   - ports:

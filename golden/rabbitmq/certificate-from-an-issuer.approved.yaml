@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = rabbitmq
@@ -49,6 +50,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -300,6 +302,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   commonName: rabbitmq
   dnsNames:
@@ -327,6 +331,8 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
 spec:
   selector:
     app.kubernetes.io/instance: rabbitmq
@@ -379,6 +385,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq
 spec:
   type: ClusterIP
   selector:
@@ -406,6 +414,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/version: 4.3.8-management
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq domain=cluster.local container=rabbitmq image=rabbitmq volume=data
 spec:
   replicas: 3
   selector:
@@ -623,6 +633,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   selector:
     matchLabels:
@@ -639,6 +651,8 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 spec:
   ingress:
   - ports:

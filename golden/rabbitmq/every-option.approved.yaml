@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: broker-config
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = broker
@@ -60,6 +61,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -311,6 +313,8 @@ metadata:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 data:
   check-logins.sh: |
     # shellcheck shell=sh
@@ -632,6 +636,8 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: broker
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform name=broker-headless
 spec:
   selector:
     app.kubernetes.io/instance: broker
@@ -684,6 +690,8 @@ metadata:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform name=broker
 spec:
   type: ClusterIP
   selector:
@@ -711,6 +719,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/version: 4.2.8-management
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform name=broker domain=cluster.local container=broker image=rabbitmq volume=data
 spec:
   replicas: 5
   selector:
@@ -941,6 +951,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform domain=cluster.local container=reconcile image=rabbitmq
 spec:
   backoffLimit: 20
   template:
@@ -1057,6 +1068,8 @@ metadata:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform domain=cluster.local container=resync image=rabbitmq
 spec:
   concurrencyPolicy: Forbid
   jobTemplate:
@@ -1175,6 +1188,8 @@ metadata:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 spec:
   selector:
     matchLabels:
@@ -1191,6 +1206,8 @@ metadata:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 spec:
   ingress:
   - ports:

@@ -12,6 +12,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.rabbitmq.conf.d.90-stack.conf: |
@@ -70,6 +71,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 data:
   gate.sh: |
@@ -323,6 +325,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -671,6 +674,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: rabbitmq-tls-probe
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -694,6 +698,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.rabbitmq.json: |
@@ -734,6 +739,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -788,6 +794,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -817,6 +824,7 @@ metadata:
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/version: 4.3.8-management
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq domain=cluster.local container=rabbitmq image=rabbitmq volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1052,6 +1060,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production domain=cluster.local container=reconcile image=rabbitmq
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -1183,6 +1192,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production domain=cluster.local container=resync image=rabbitmq
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -1317,6 +1327,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1335,6 +1346,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1422,6 +1434,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1445,6 +1458,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1515,6 +1529,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1542,6 +1557,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1569,6 +1585,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

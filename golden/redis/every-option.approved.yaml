@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -324,6 +325,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   hosts: |
     cache-0.cache-headless.production.svc.cluster.local
@@ -345,6 +348,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-proxy-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.haproxy.haproxy.cfg: |
     global
@@ -409,6 +413,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -506,6 +511,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -537,6 +544,8 @@ metadata:
     app.kubernetes.io/name: redis
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cache
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-metrics-headless
 spec:
   selector:
     app.kubernetes.io/component: metrics
@@ -561,6 +570,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-proxy
 spec:
   type: ClusterIP
   selector:
@@ -584,6 +595,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -608,6 +621,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -632,6 +647,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: "8.2.11"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache domain=cluster.local container=cache image=redis volume=data
 spec:
   replicas: 3
   selector:
@@ -835,6 +852,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: v1.80.0
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-metrics domain=cluster.local container=cache-metrics image=redis_exporter
 spec:
   replicas: 3
   selector:
@@ -955,6 +974,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: "3.2"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production domain=cluster.local container=cache-proxy image=haproxy
 spec:
   replicas: 2
   selector:
@@ -1081,6 +1102,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: "8.2.11"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-sentinel domain=cluster.local container=cache-sentinel image=redis volume=data
 spec:
   replicas: 3
   selector:
@@ -1243,6 +1266,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   selector:
     matchLabels:
@@ -1261,6 +1286,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   ingress:
   - ports:
@@ -1292,6 +1319,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   selector:
     matchLabels:
@@ -1310,6 +1339,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   ingress:
   - ports:
@@ -1333,6 +1364,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   selector:
     matchLabels:
@@ -1351,6 +1384,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   ingress:
   - ports:
@@ -1377,6 +1412,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   selector:
     matchLabels:
@@ -1395,6 +1432,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -85,6 +86,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -109,6 +112,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache
 spec:
   type: ClusterIP
   selector:
@@ -133,6 +138,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: "8.2.11"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache domain=cluster.local container=cache image=redis volume=data
 spec:
   replicas: 1
   selector:
@@ -275,6 +282,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   ingress:
   - ports:

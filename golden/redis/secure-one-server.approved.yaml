@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.redis.aof.sh: |
@@ -203,6 +204,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -229,6 +231,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -255,6 +258,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: "8.2.11"
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache domain=cluster.local container=cache image=redis volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -451,6 +455,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -311,6 +312,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   hosts: |
     cache-0.cache-headless.production.svc.cluster.local
@@ -332,6 +335,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -423,6 +427,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -452,6 +458,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -476,6 +484,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -500,6 +510,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: "8.2.11"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache domain=cluster.local container=cache image=redis volume=data
 spec:
   replicas: 3
   selector:
@@ -697,6 +709,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: "8.2.11"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-sentinel domain=cluster.local container=cache-sentinel image=redis volume=data
 spec:
   replicas: 3
   selector:
@@ -853,6 +867,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   selector:
     matchLabels:
@@ -871,6 +887,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   ingress:
   - ports:
@@ -902,6 +920,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   selector:
     matchLabels:
@@ -920,6 +940,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -311,6 +312,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   hosts: |
     cache-0.cache-headless.production.svc.cluster.local
@@ -332,6 +335,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -424,6 +428,7 @@ metadata:
     app.kubernetes.io/name: valkey
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   agent.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
@@ -1083,6 +1088,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -1112,6 +1119,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -1136,6 +1145,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -1160,6 +1171,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache domain=cluster.local container=cache image=valkey volume=data backup=s3://backups/eu1/production/cache endpoint=https://s3.example.com
 spec:
   replicas: 3
   selector:
@@ -1564,6 +1577,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel domain=cluster.local container=cache-sentinel image=valkey volume=data backup=s3://backups/eu1/production/cache endpoint=https://s3.example.com
 spec:
   replicas: 3
   selector:
@@ -1722,6 +1737,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production domain=cluster.local container=first-backup image=valkey backup=s3://backups/eu1/production/cache endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -1911,6 +1927,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production domain=cluster.local container=backup image=valkey backup=s3://backups/eu1/production/cache endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2104,6 +2122,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production domain=cluster.local container=restore-test image=valkey backup=s3://backups/eu1/production/cache endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2306,6 +2326,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -2324,6 +2346,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -2379,6 +2403,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -2397,6 +2423,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:

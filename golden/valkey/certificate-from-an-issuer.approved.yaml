@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -325,6 +326,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   hosts: |
     cache-0.cache-headless.production.svc.cluster.local
@@ -346,6 +349,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -443,6 +447,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   commonName: cache
   dnsNames:
@@ -483,6 +489,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -512,6 +520,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -536,6 +546,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -560,6 +572,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache domain=cluster.local container=cache image=valkey volume=data
 spec:
   replicas: 3
   selector:
@@ -763,6 +777,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel domain=cluster.local container=cache-sentinel image=valkey volume=data
 spec:
   replicas: 3
   selector:
@@ -925,6 +941,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -943,6 +961,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -974,6 +994,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -992,6 +1014,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -311,6 +312,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   hosts: |
     cache-0.cache-headless.production.svc.cluster.local
@@ -332,6 +335,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-proxy-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.haproxy.haproxy.cfg: |
     global
@@ -396,6 +400,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -487,6 +492,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -516,6 +523,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-proxy
 spec:
   type: ClusterIP
   selector:
@@ -539,6 +548,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -563,6 +574,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -587,6 +600,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache domain=cluster.local container=cache image=valkey volume=data
 spec:
   replicas: 3
   selector:
@@ -784,6 +799,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "3.2"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production domain=cluster.local container=cache-proxy image=haproxy
 spec:
   replicas: 2
   selector:
@@ -904,6 +921,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel domain=cluster.local container=cache-sentinel image=valkey volume=data
 spec:
   replicas: 3
   selector:
@@ -1060,6 +1079,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -1078,6 +1099,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -1109,6 +1132,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -1127,6 +1152,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -1153,6 +1180,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -1171,6 +1200,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:

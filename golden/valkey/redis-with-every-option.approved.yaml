@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: sessions-config
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 data:
   etc.valkey.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -324,6 +325,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 data:
   hosts: |
     sessions-0.sessions-headless.platform.svc.cluster.local
@@ -347,6 +350,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: sessions-proxy-config
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 data:
   etc.haproxy.haproxy.cfg: |
     global
@@ -411,6 +415,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: sessions-sentinel-config
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -508,6 +513,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -539,6 +546,8 @@ metadata:
     app.kubernetes.io/name: valkey
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: sessions
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-metrics-headless
 spec:
   selector:
     app.kubernetes.io/component: metrics
@@ -563,6 +572,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-proxy
 spec:
   type: ClusterIP
   selector:
@@ -586,6 +597,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -610,6 +623,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -634,6 +649,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "7.4.2"
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions domain=cluster.local container=sessions image=redis volume=data
 spec:
   replicas: 5
   selector:
@@ -838,6 +855,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: v1.80.0
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-metrics domain=cluster.local container=sessions-metrics image=redis_exporter
 spec:
   replicas: 5
   selector:
@@ -958,6 +977,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "3.2"
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform domain=cluster.local container=sessions-proxy image=haproxy
 spec:
   replicas: 2
   selector:
@@ -1084,6 +1105,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "7.4.2"
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-sentinel domain=cluster.local container=sessions-sentinel image=redis volume=data
 spec:
   replicas: 3
   selector:
@@ -1246,6 +1269,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   selector:
     matchLabels:
@@ -1264,6 +1289,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   ingress:
   - ports:
@@ -1295,6 +1322,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   selector:
     matchLabels:
@@ -1313,6 +1342,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   ingress:
   - ports:
@@ -1336,6 +1367,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   selector:
     matchLabels:
@@ -1354,6 +1387,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   ingress:
   - ports:
@@ -1380,6 +1415,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   selector:
     matchLabels:
@@ -1398,6 +1435,8 @@ metadata:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 spec:
   ingress:
   - ports:

@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.valkey.alive.sh: |
@@ -406,6 +407,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
   hosts: |
@@ -428,6 +430,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-proxy-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.haproxy.haproxy.cfg: |
@@ -493,6 +496,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
   etc.valkey.alive.sh: |
@@ -674,6 +678,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: cache-tls-probe
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -697,6 +702,7 @@ metadata:
     app.kubernetes.io/name: valkey
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.cache.json: |
@@ -736,6 +742,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -769,6 +776,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cache
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-metrics-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -795,6 +803,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-proxy
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -820,6 +829,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -846,6 +856,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -872,6 +883,7 @@ metadata:
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache domain=cluster.local container=cache image=valkey volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1121,6 +1133,7 @@ metadata:
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: v1.86.0
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-metrics domain=cluster.local container=cache-metrics image=redis_exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1250,6 +1263,7 @@ metadata:
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "3.2"
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production domain=cluster.local container=cache-proxy image=haproxy
     statefulstack.dev/secure: "true"
 spec:
   replicas: 2
@@ -1381,6 +1395,7 @@ metadata:
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel domain=cluster.local container=cache-sentinel image=valkey volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -1583,6 +1598,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1603,6 +1619,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1652,6 +1669,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1672,6 +1690,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1701,6 +1720,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1721,6 +1741,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1769,6 +1790,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1789,6 +1811,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1823,6 +1846,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cache
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1846,6 +1870,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1916,6 +1941,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1943,6 +1969,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1970,6 +1997,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

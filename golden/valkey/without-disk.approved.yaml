@@ -13,6 +13,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the server answers, and does not follow another primary than the one that two Sentinels name.
@@ -258,6 +259,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   hosts: |
     cache-0.cache-headless.production.svc.cluster.local
@@ -279,6 +282,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
@@ -370,6 +374,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
 spec:
   selector:
     app.kubernetes.io/component: server
@@ -399,6 +405,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel-headless
 spec:
   selector:
     app.kubernetes.io/component: sentinel
@@ -423,6 +431,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel
 spec:
   type: ClusterIP
   selector:
@@ -447,6 +457,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache domain=cluster.local container=cache image=valkey
 spec:
   replicas: 3
   selector:
@@ -633,6 +645,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
     app.kubernetes.io/version: "9.1.4"
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-sentinel domain=cluster.local container=cache-sentinel image=valkey
 spec:
   replicas: 3
   selector:
@@ -782,6 +796,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -800,6 +816,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:
@@ -831,6 +849,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   selector:
     matchLabels:
@@ -849,6 +869,8 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 spec:
   ingress:
   - ports:

@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -239,6 +240,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 data:
   agent.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
@@ -916,6 +918,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:
     app.kubernetes.io/instance: zookeeper
@@ -958,6 +962,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper
 spec:
   type: ClusterIP
   selector:
@@ -982,6 +988,7 @@ metadata:
     app.kubernetes.io/version: "3.9.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper domain=cluster.local container=zookeeper image=zookeeper volume=data backup=s3://backups/eu1/production/zookeeper endpoint=https://s3.example.com
 spec:
   replicas: 3
   selector:
@@ -1450,6 +1457,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production domain=cluster.local container=first-backup image=zookeeper backup=s3://backups/eu1/production/zookeeper endpoint=https://s3.example.com
 spec:
   backoffLimit: 20
   template:
@@ -1636,6 +1644,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production domain=cluster.local container=backup image=zookeeper backup=s3://backups/eu1/production/zookeeper endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -1826,6 +1836,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production domain=cluster.local container=restore-test image=zookeeper backup=s3://backups/eu1/production/zookeeper endpoint=https://s3.example.com
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -2029,6 +2041,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   selector:
     matchLabels:
@@ -2045,6 +2059,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   ingress:
   - ports:

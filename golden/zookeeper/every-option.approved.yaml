@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -237,6 +238,8 @@ metadata:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform name=coordination-headless
 spec:
   selector:
     app.kubernetes.io/instance: coordination
@@ -274,6 +277,8 @@ metadata:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform name=coordination
 spec:
   type: ClusterIP
   selector:
@@ -298,6 +303,7 @@ metadata:
     app.kubernetes.io/version: "3.8.6"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform name=coordination domain=cluster.local container=coordination image=zookeeper volume=data
 spec:
   replicas: 5
   selector:
@@ -461,6 +467,8 @@ metadata:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform
 spec:
   selector:
     matchLabels:
@@ -477,6 +485,8 @@ metadata:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform
 spec:
   ingress:
   - ports:

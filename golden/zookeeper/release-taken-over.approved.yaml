@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -238,6 +239,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:
     app.kubernetes.io/component: zookeeper
@@ -277,6 +280,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper
 spec:
   type: ClusterIP
   selector:
@@ -303,6 +308,7 @@ metadata:
     app.kubernetes.io/version: "3.9.4"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper domain=cluster.local container=zookeeper image=zookeeper volume=data
     statefulstack.dev/takes-over: zookeeper
 spec:
   replicas: 3
@@ -475,6 +481,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   selector:
     matchLabels:
@@ -493,6 +501,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   ingress:
   - ports:

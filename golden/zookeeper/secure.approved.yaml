@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 data:
   gate.sh: |
@@ -240,6 +241,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 data:
   check-logins.sh: |
@@ -450,6 +452,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: zookeeper-tls-probe
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 data:
   modules.yaml: |
@@ -473,6 +476,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
     grafana_dashboard: "1"
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 data:
   production.zookeeper.json: |
@@ -513,6 +517,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -557,6 +562,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper
     statefulstack.dev/secure: "true"
 spec:
   type: ClusterIP
@@ -582,6 +588,7 @@ metadata:
     app.kubernetes.io/version: "3.9.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper domain=cluster.local container=zookeeper image=zookeeper volume=data
     statefulstack.dev/secure: "true"
 spec:
   replicas: 3
@@ -773,6 +780,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production domain=cluster.local container=reconcile image=zookeeper
     statefulstack.dev/secure: "true"
 spec:
   backoffLimit: 20
@@ -872,6 +880,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production domain=cluster.local container=resync image=zookeeper
     statefulstack.dev/secure: "true"
 spec:
   concurrencyPolicy: Forbid
@@ -974,6 +983,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -992,6 +1002,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1065,6 +1076,7 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-tls-probe
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1088,6 +1100,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production domain=cluster.local container=tls-probe image=blackbox-exporter
     statefulstack.dev/secure: "true"
 spec:
   replicas: 1
@@ -1158,6 +1171,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 spec:
   ingress:
@@ -1185,6 +1199,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 spec:
   selector:
@@ -1212,6 +1227,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
     statefulstack.dev/secure: "true"
 spec:
   groups:

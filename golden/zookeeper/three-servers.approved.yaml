@@ -9,6 +9,7 @@ metadata:
     app.kubernetes.io/name: zookeeper
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 data:
   gate.sh: |
     #!/usr/bin/env bash
@@ -237,6 +238,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:
     app.kubernetes.io/instance: zookeeper
@@ -274,6 +277,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper
 spec:
   type: ClusterIP
   selector:
@@ -298,6 +303,7 @@ metadata:
     app.kubernetes.io/version: "3.9.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper domain=cluster.local container=zookeeper image=zookeeper volume=data
 spec:
   replicas: 3
   selector:
@@ -458,6 +464,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   selector:
     matchLabels:
@@ -474,6 +482,8 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
 spec:
   ingress:
   - ports:

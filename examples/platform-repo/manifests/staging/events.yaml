@@ -15,6 +15,7 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/base-name: events-files
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging
     statefulstack.dev/environment: staging
 data:
   before-stop.sh: |
@@ -100,6 +101,7 @@ metadata:
     team: platform
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging
     statefulstack.dev/environment: staging
 data:
   gate.sh: |
@@ -380,6 +382,7 @@ metadata:
     app.kubernetes.io/name: kafka
     team: platform
   annotations:
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging name=events-headless
     statefulstack.dev/environment: staging
 spec:
   selector:
@@ -420,6 +423,7 @@ metadata:
     app.kubernetes.io/name: kafka
     team: platform
   annotations:
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging name=events
     statefulstack.dev/environment: staging
 spec:
   type: ClusterIP
@@ -445,6 +449,7 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
     team: platform
   annotations:
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging name=events domain=cluster.local container=kafka image=kafka volume=data
     statefulstack.dev/environment: staging
 spec:
   replicas: 1
@@ -647,6 +652,7 @@ metadata:
     app.kubernetes.io/name: kafka
     team: platform
   annotations:
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging
     statefulstack.dev/environment: staging
 spec:
   ingress:

@@ -14,6 +14,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     statefulstack.dev/base-name: orders-logging
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging
     statefulstack.dev/environment: staging
 data:
   logback.xml: |
@@ -54,6 +55,7 @@ metadata:
     team: shop
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging
     statefulstack.dev/environment: staging
 data:
   gate.sh: |
@@ -419,6 +421,7 @@ metadata:
     app.kubernetes.io/name: cassandra
     team: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging name=orders-headless
     statefulstack.dev/environment: staging
 spec:
   selector:
@@ -454,6 +457,7 @@ metadata:
     app.kubernetes.io/name: cassandra
     team: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging name=orders
     statefulstack.dev/environment: staging
 spec:
   type: ClusterIP
@@ -480,6 +484,7 @@ metadata:
     team: shop
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging name=orders domain=cluster.local container=cassandra image=cassandra volume=data
     statefulstack.dev/environment: staging
 spec:
   replicas: 1
@@ -796,6 +801,7 @@ metadata:
     app.kubernetes.io/name: cassandra
     team: shop
   annotations:
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging
     statefulstack.dev/environment: staging
 spec:
   ingress:

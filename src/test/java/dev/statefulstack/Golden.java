@@ -2,6 +2,7 @@ package dev.statefulstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;
@@ -52,6 +53,12 @@ public final class Golden {
                     .sorted()
                     .toList();
         }
+    }
+
+    /** Returns generated manifests without the marks of the generator, as if somebody else had written them. */
+    public static String asThirdParty(String yaml, String manager) {
+        return yaml.replace("managed-by: statefulstack", "managed-by: " + manager)
+                .replace(Labels.DESCRIPTION, "example.com/note");
     }
 
     /** The approved text of a case. */

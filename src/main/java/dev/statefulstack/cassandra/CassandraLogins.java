@@ -47,7 +47,7 @@ final class CassandraLogins {
             "keyspace",
             "state.json",
             Pattern.compile("\"keyspace\": \"([a-z0-9_]+)\""),
-            container -> Cassandra.SPEC.runs(container),
+            set -> Cassandra.SPEC.servers(set),
             name -> List.of("cqlsh", "-e", "DROP KEYSPACE " + quoted(name)));
 
     private CassandraLogins() {}

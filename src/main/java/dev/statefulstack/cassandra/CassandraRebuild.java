@@ -46,7 +46,7 @@ final class CassandraRebuild implements Rebuild {
                     "a node has left the ring in the last three days, so an empty node cannot tell which one it replaces",
                     "wait until nodetool gossipinfo no longer lists it, or follow 'A disk is lost' on the manual's Cassandra page");
         }
-        String center = Server.first(scene.member().set()).env(CassandraConfig.DATA_CENTER);
+        String center = Server.of(scene.member().set()).env(CassandraConfig.DATA_CENTER);
         return KEYSPACE.matcher(answer)
                 .results()
                 .filter(keyspace -> hasOneReplicaIn(center, keyspace.group(2)))

@@ -18,7 +18,7 @@ final class Node extends ServerContainer {
     static List<Node> in(List<Document> documents) {
         List<Node> nodes = new ArrayList<>();
         for (Workload set : Workload.statefulSetsIn(documents)) {
-            for (MapNode container : set.containers()) {
+            for (MapNode container : set.serverCandidates()) {
                 if (Nodes.text(container, "name").equals(CassandraPlanner.CONTAINER)
                         || (set.document().isFromFile() && Cassandra.isNode(container))) {
                     nodes.add(new Node(set, container));

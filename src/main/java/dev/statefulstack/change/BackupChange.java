@@ -4,6 +4,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
+import dev.statefulstack.internal.model.manifest.BackupLocation;
 import dev.statefulstack.internal.model.manifest.BackupSettingsFile;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -113,18 +115,21 @@ final class BackupChange {
     }
 
     private void checkSettings(Document cronJob, Pair scripts, BackupSettingsFile old, BackupSettingsFile now) {
-        if (old.location().isEmpty() || now.location().isEmpty()) {
+        BackupLocation from =
+                new Workload(Objects.requireNonNull(versions.pairOf(cronJob).before())).backup(old);
+        BackupLocation to = new Workload(cronJob).backup(now);
+        if (from == null || to == null) {
             return;
         }
         Spot spot = scripts.spot("data", BackupPaths.SETTINGS);
-        if (!old.location().equals(now.location())) {
+        if (!from.place().equals(to.place())) {
             List<Action> commands = agentsHave(now, cronJob);
             commands.addAll(Actions.runOnce(cronJob, "-new-location"));
             verdicts.add(
                     Effect.AT_RISK,
                     MOVED,
                     spot,
-                    "the backups move from " + old.location() + " to " + now.location(),
+                    "the backups move from " + from.place() + " to " + to.place(),
                     Remedy.fix("keep the location, unless you mean to move the backups")
                             .partOf(ProcedureKind.BACKUP_LOCATION)
                             .after(

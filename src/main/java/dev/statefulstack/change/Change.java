@@ -105,7 +105,10 @@ public final class Change {
             if (pair.before() != null && pair.after() != null) {
                 boolean differs = checkExisting(
                         pair, pair.before(), pair.after(), versions, systems, credentials, verdicts, rolling);
-                if (differs || EnvironmentChange.isAdopted(pair) || types.isCorrected(pair.after())) {
+                if (differs
+                        || DescriptionChange.differs(pair.before(), pair.after())
+                        || EnvironmentChange.isAdopted(pair)
+                        || types.isCorrected(pair.after())) {
                     applied.add(pair.after());
                 }
             } else {
@@ -119,6 +122,7 @@ public final class Change {
         if (before.isComplete()) {
             RemovalRisks.check(versions, verdicts);
         }
+        Overlays.check(applied, versions, systems, verdicts);
         MovedClients.check(before.documents(), versions, verdicts);
         EnvironmentChange.reportAdopted(versions, verdicts);
         ExternalAddressChange.check(versions, systems, verdicts);
@@ -148,6 +152,7 @@ public final class Change {
         Combinations.check(verdicts);
         new StopOrder(versions, systems).addTo(verdicts);
         CertificateChange.check(versions, systems, verdicts);
+        DescriptionChange.check(applied, versions, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
         return new Change(
@@ -282,6 +287,8 @@ public final class Change {
                 ExternalAddressChange.class,
                 LostClients.class,
                 EnvironmentChange.class,
+                DescriptionChange.class,
+                Overlays.class,
                 Applier.class,
                 ClusterState.class,
                 SimultaneousRollouts.class,
@@ -300,8 +307,9 @@ public final class Change {
             RotationVerdicts credentials,
             Verdicts verdicts,
             List<StatefulSetPair> rolling) {
+        Document aligned = DescriptionChange.aligned(before, after);
         Comparison comparison = Comparison.of(
-                EnvironmentChange.isAdopted(pair) ? EnvironmentChange.adopted(before, after) : before, after);
+                EnvironmentChange.isAdopted(pair) ? EnvironmentChange.adopted(aligned, after) : aligned, after);
         ChangedObject subject = new ChangedObject(pair, comparison.found(), versions, verdicts);
         boolean anew = pair.kind().equals("StatefulSet")
                 && new StatefulSetChange(subject, new Workload(before), new Workload(after)).isRecreated();

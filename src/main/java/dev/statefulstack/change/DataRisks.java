@@ -246,8 +246,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean systemCheck
     // ---- what wrote the data
 
     private boolean isServer(Workload members, MapNode container) {
-        return members.containers().indexOf(container) == 0
-                && subject.versions().administration(members) != null;
+        return members.isMain(container) && subject.versions().administration(members) != null;
     }
 
     /** Reports a downgrade, unless the system has its own rule for that. */

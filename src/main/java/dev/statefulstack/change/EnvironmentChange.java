@@ -5,11 +5,9 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.LabelSelectors;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.plan.Labels;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Compares the environment that manifests are for with the one that the live objects of their stacks record. */
 @Internal
@@ -58,7 +55,7 @@ public final class EnvironmentChange {
             for (Document object : live) {
                 kinds.add(object.kind().toLowerCase(Locale.ROOT)
                         + (object.group().isEmpty() ? "" : "." + object.group()));
-                stacks.add(object.stack());
+                stacks.add(TurnOrder.instance(object));
             }
             return fix + ". If you have renamed the environment, first run: "
                     + KubectlText.inContext(
@@ -69,7 +66,7 @@ public final class EnvironmentChange {
                                     "--overwrite",
                                     String.join(",", kinds),
                                     "-l",
-                                    Labels.MANAGED_BY + "=" + Labels.MANAGER + "," + Labels.INSTANCE + " in ("
+                                    LabelSelectors.ofGenerated(live) + "," + Labels.INSTANCE + " in ("
                                             + String.join(",", stacks) + ")",
                                     Labels.ENVIRONMENT + "=" + wanted));
         }
@@ -137,21 +134,7 @@ public final class EnvironmentChange {
 
     /** The old object as if it had the annotation of the new one, which {@link #reportAdopted} reports once for all. */
     static Document adopted(Document before, Document after) {
-        Node metadata = before.root().get("metadata");
-        Node annotations =
-                put(Nodes.find(metadata, "annotations"), Labels.ENVIRONMENT, ScalarNode.string(environment(after)));
-        return new Document(
-                before.root().with("metadata", put(metadata, "annotations", annotations)),
-                "",
-                before.namespace(),
-                before.kustomized());
-    }
-
-    private static MapNode put(@Nullable Node node, String key, Node value) {
-        MapNode map = node instanceof MapNode existing ? existing.with(key, null) : new MapNode(List.of());
-        List<MapNode.Entry> entries = new ArrayList<>(map.entries());
-        entries.add(new MapNode.Entry(key, value));
-        return new MapNode(entries, map.position());
+        return before.withAnnotation(Labels.ENVIRONMENT, environment(after));
     }
 
     static void reportAdopted(Versions versions, Verdicts verdicts) {

@@ -7,7 +7,6 @@ import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -129,17 +128,12 @@ final class MovedClients {
     }
 
     private static boolean isSameSystem(Workload one, Workload other) {
-        return system(one).equals(system(other)) || image(one).equals(image(other));
-    }
-
-    private static String system(Workload set) {
-        return Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME);
+        return one.document().system().equals(other.document().system())
+                || image(one).equals(image(other));
     }
 
     private static String image(Workload set) {
-        ImageReference image = set.containers().isEmpty()
-                ? null
-                : Workload.image(set.containers().get(0));
+        ImageReference image = Workload.image(set.mainContainer());
         return image == null ? set.name() : image.lastSegment();
     }
 

@@ -4,17 +4,16 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Task;
-import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind its name in the system's documentation
  * @param file the file of the {@link DesiredState} that declares it, in which every name is in double quotes
  * @param declaration finds each one in that file; the first group is the name
- * @param isServer recognizes the container that can delete it
+ * @param servers finds the servers of a StatefulSet that can delete it
  * @param deletion returns the command that does so
  */
 @Internal
@@ -32,7 +31,7 @@ public record OwnedData(
         String kind,
         String file,
         Pattern declaration,
-        Predicate<MapNode> isServer,
+        Function<Workload, List<Server>> servers,
         Function<String, List<String>> deletion) {
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
 
@@ -46,10 +45,10 @@ public record OwnedData(
         for (StatefulSetPair set : versions.sets()) {
             Document document = set.after().document();
             String name = document.namespace() + "/" + stateName(document);
-            for (MapNode container : set.after().containers()) {
-                Pair state = isServer.test(container) ? states.remove(name) : null;
+            for (Server server : servers.apply(set.after())) {
+                Pair state = states.remove(name);
                 if (state != null) {
-                    report(state, set, Nodes.text(container, "name"), verdicts);
+                    report(state, set, server.text("name"), verdicts);
                 }
             }
         }

@@ -38,10 +38,16 @@ final class StackDifferences {
             items.addAll(others);
         }
         if (items.isEmpty()) {
-            verdicts.forEach(
-                    verdict -> items.add(verdict.spot().object().kind().equals("Job") ? "Jobs" : verdict.id()));
+            verdicts.forEach(verdict -> items.add(subject(verdict)));
         }
         return List.copyOf(items);
+    }
+
+    private static String subject(Verdict verdict) {
+        if (verdict.spot().object().kind().equals("Job")) {
+            return "Jobs";
+        }
+        return verdict.rule().equals(CommonRules.METADATA) ? "annotations" : verdict.id();
     }
 
     /** What a change does besides stopping the stack. The pods get it all at once when they start again. */
@@ -124,7 +130,8 @@ final class StackDifferences {
         if (!declared.isEmpty()) {
             return declared;
         }
-        List<Difference> differences = Comparison.of(before, after).found();
+        List<Difference> differences =
+                Comparison.of(DescriptionChange.aligned(before, after), after).found();
         if (differences.isEmpty()
                 || StackVersion.runsPods(after)
                 || differences.stream().allMatch(each -> each.startsWith("metadata") && !pair.isRenamed())) {

@@ -2,9 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +19,7 @@ public record StackSystems(Map<String, Administration> byLabel) implements Syste
     public static @Nullable Administration of(Workload set, List<SystemComparison> systems) {
         for (SystemComparison each : systems) {
             if (each instanceof StackSystems stacks && set.document().isGenerated()) {
-                Administration system =
-                        stacks.byLabel.get(Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME));
+                Administration system = stacks.byLabel.get(set.document().system());
                 return system != null && system.isMember(set) ? system : null;
             }
         }

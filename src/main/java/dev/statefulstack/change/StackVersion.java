@@ -11,7 +11,6 @@ import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,7 +83,7 @@ final class StackVersion {
     /** Without the registry and the digest, which would fill the line. */
     String image() {
         return values(member -> {
-            ImageReference image = ImageReference.parse(Nodes.text(server(member), "image"));
+            ImageReference image = ImageReference.parse(Nodes.text(member.mainContainer(), "image"));
             return image == null ? "" : image.lastSegment() + (image.tag() == null ? "" : ":" + image.tag());
         });
     }
@@ -151,7 +150,7 @@ final class StackVersion {
         Map<String, Map<String, String>> all = new TreeMap<>();
         for (Workload member : members) {
             Map<String, String> amounts = new LinkedHashMap<>();
-            Node resources = Nodes.find(server(member), "resources");
+            Node resources = Nodes.find(member.mainContainer(), "resources");
             amounts.put("CPU", Nodes.text(resources, "requests", "cpu"));
             String limit = Nodes.text(resources, "limits", "memory");
             amounts.put("memory", limit.isEmpty() ? Nodes.text(resources, "requests", "memory") : limit);
@@ -176,10 +175,6 @@ final class StackVersion {
     boolean keepsVolumes(Predicate<Workload> losesThem) {
         return members.stream().anyMatch(member -> !member.claimTemplates().isEmpty())
                 && members.stream().noneMatch(losesThem);
-    }
-
-    private static @Nullable MapNode server(Workload member) {
-        return member.containers().isEmpty() ? null : member.containers().get(0);
     }
 
     private String values(Function<Workload, String> value) {

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Version;
 import java.util.List;
@@ -74,4 +75,9 @@ public interface SystemComparison extends CredentialSource {
 
     /** Reports changes that put data or the quorum at risk. */
     void check(Versions versions, Verdicts verdicts);
+
+    /** Returns lint rules of systems, by which {@code plan} judges what an overlay has done to a stack. */
+    default List<ManifestCheck> checks() {
+        return List.of();
+    }
 }

@@ -91,7 +91,7 @@ final class Unlisted {
 
     /** Stacks that took over parts of one Helm release have the same instance label. */
     private static String owner(Document document) {
-        return document.stackId() + "/" + Nodes.text(document.root(), "metadata", "labels", Labels.NAME);
+        return document.stackId() + "/" + document.system();
     }
 
     /** Whether a stack generated it. Pods and PVCs only inherit its labels, and pods have no owner after an orphan delete. */

@@ -7,7 +7,6 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,13 +43,13 @@ public final class UnusedConfigMaps {
                 withPods.add(document.namespace());
                 ConfigNames.in(document.root()).forEach(name -> used.add(document.namespace() + "/" + name));
             } else if (isUpdating(document)) {
-                updating.add(stack(document));
+                updating.add(document.stackId());
             }
         }
         Map<String, List<Document>> unused = new TreeMap<>();
         for (Document document : superseded(stored, now)) {
             if (withPods.contains(document.namespace())
-                    && !updating.contains(stack(document))
+                    && !updating.contains(document.stackId())
                     && !used.contains(ConfigVersions.id(document))) {
                 Groups.add(unused, document.namespace(), document);
             }
@@ -74,9 +73,5 @@ public final class UnusedConfigMaps {
                 && (!StoredObject.isObserved(document)
                         || Nodes.integer(document.root(), 0, "status", "updatedReplicas")
                                 < new Workload(document).replicas());
-    }
-
-    private static String stack(Document document) {
-        return document.namespace() + "/" + Nodes.text(document.root(), "metadata", "labels", Labels.INSTANCE);
     }
 }

@@ -68,12 +68,10 @@ public final class Versions {
         return StackSystems.of(set, systems);
     }
 
-    /** Returns the version of a StatefulSet's servers, or else that in its first container's tag; null for neither. */
+    /** Returns the version of a StatefulSet's servers, or else that in its main container's tag; null for neither. */
     @Nullable
     Version serverVersion(Workload set) {
-        ImageReference image = set.containers().isEmpty()
-                ? null
-                : Workload.image(set.containers().get(0));
+        ImageReference image = Workload.image(set.mainContainer());
         return systems.stream()
                 .map(system -> system.version(set))
                 .filter(Objects::nonNull)

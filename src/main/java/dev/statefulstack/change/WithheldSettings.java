@@ -54,16 +54,21 @@ final class WithheldSettings {
             return List.of(file);
         }
         if (!rest.isEmpty()) {
-            parts.add(0, new Operation.Apply(file.source(), narrowed(file, " notin (" + instances + ")"), rest));
+            boolean isSelectable =
+                    parts.stream().noneMatch(part -> part.source().isEmpty());
+            parts.add(
+                    0,
+                    new Operation.Apply(
+                            isSelectable ? file.source() : "", narrowed(file, " notin (" + instances + ")"), rest));
         }
         return parts;
     }
 
-    /** A label selector cannot exclude a stack of the same name in another namespace, so no command is printed then. */
+    /** A label selector cannot exclude another stack with the same instance label, so no command is printed then. */
     private boolean hasNamesake(Document object) {
         return manifests.stream()
-                .anyMatch(each -> each.stack().equals(object.stack())
-                        && !each.namespace().equals(object.namespace())
+                .anyMatch(each -> TurnOrder.instance(each).equals(TurnOrder.instance(object))
+                        && !each.stackId().equals(object.stackId())
                         && Procedure.file(each).equals(Procedure.file(object)));
     }
 

@@ -51,7 +51,7 @@ final class ConnectAdministration implements Administration {
 
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
-        return Nodes.contains(set.template(), SecurePaths.MEMBERS)
+        return Nodes.contains(set.mainContainer(), SecurePaths.MEMBERS)
                 ? Forwarding.refused("the REST API accepts only the workers' certificate")
                 : Forwarding.of(
                         "",

@@ -34,7 +34,7 @@ public final class KafkaConnect {
     private KafkaConnect() {}
 
     static boolean isWorker(Workload set) {
-        return Nodes.contains(set.template(), ConnectPlanner.API);
+        return Nodes.contains(set.mainContainer(), ConnectPlanner.API);
     }
 
     /** Returns null unless the text is a JSON object. */

@@ -40,7 +40,7 @@ final class Server extends ServerContainer {
     static List<Server> in(List<Document> documents) {
         List<Server> servers = new ArrayList<>();
         for (Workload workload : Workload.in(documents)) {
-            for (MapNode container : workload.containers()) {
+            for (MapNode container : workload.serverCandidates()) {
                 Product product = Product.of(container);
                 // The Jobs for users and backups have the image only for its curl.
                 if (product != null

@@ -24,7 +24,7 @@ final class EtcdAdministration implements Administration {
 
     @Override
     public boolean isMember(Workload set) {
-        return !Etcd.setting(Server.first(set), "--listen-client-urls").isEmpty();
+        return !Etcd.setting(Server.of(set), "--listen-client-urls").isEmpty();
     }
 
     @Override
@@ -34,7 +34,7 @@ final class EtcdAdministration implements Administration {
 
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
-        return RoleCheck.ofMember(EtcdHealth.statusCheck(Server.first(set)), EtcdHealth::role);
+        return RoleCheck.ofMember(EtcdHealth.statusCheck(Server.of(set)), EtcdHealth::role);
     }
 
     @Override
@@ -51,7 +51,7 @@ final class EtcdAdministration implements Administration {
     @Override
     public Handover handover() {
         return (set, leader, successor) -> {
-            String container = Server.first(set).text("name");
+            String container = Server.of(set).text("name");
             Operation move = new Operation.ExecWithId(
                     new Operation.Exec(leader, container, List.of("etcdctl", "move-leader"), List.of()),
                     new Operation.Exec(leader, container, List.of("etcdctl", "member", "list"), List.of()),
@@ -88,7 +88,7 @@ final class EtcdAdministration implements Administration {
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         String ca = BackupJobs.secretAt(set, SecurePaths.TLS);
         List<Forwarding.SecretValue> password =
-                Forwarding.passwordIn(Server.first(set), EtcdSecurity.PASSWORD_VARIABLE, account);
+                Forwarding.passwordIn(Server.of(set), EtcdSecurity.PASSWORD_VARIABLE, account);
         List<String> client = new ArrayList<>(List.of("etcdctl", "--endpoints", Forwarding.Endpoint.URL));
         client.addAll(ca.isEmpty() ? List.of() : List.of("--cacert", Forwarding.CA));
         client.addAll(

@@ -40,7 +40,7 @@ final class EtcdCheck implements ManifestCheck {
     public void check(Inventory all) {
         for (Server server : Server.inFiles(all.documents(), Etcd.SPEC::recognizes)) {
             // The image also runs proxies, and sidecars with etcdctl.
-            if (server.container().equals(server.set().containers().get(0))
+            if (server.set().isMain(server.container())
                     && !server.set().claimTemplates().isEmpty()) {
                 check(server, new ServerConfiguration(server.set(), all));
             }

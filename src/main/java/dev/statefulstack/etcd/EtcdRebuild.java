@@ -15,7 +15,7 @@ final class EtcdRebuild implements Rebuild {
 
     @Override
     public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
-        String state = Etcd.setting(Server.first(set), "--initial-cluster-state");
+        String state = Etcd.setting(Server.of(set), "--initial-cluster-state");
         return set.replicas() < 3 || state.equals("existing")
                 ? Rebuild.withoutQuorum(set.replicas())
                 : new Obstacle(
@@ -28,7 +28,7 @@ final class EtcdRebuild implements Rebuild {
     @Override
     public long usedBytes(Scene scene, String path) {
         Pod member = scene.member();
-        String status = scene.console().ask(member.exec(EtcdHealth.statusCheck(Server.first(member.set()))), SIZE);
+        String status = scene.console().ask(member.exec(EtcdHealth.statusCheck(Server.of(member.set()))), SIZE);
         return WAL_BYTES + Long.parseLong(status.replaceFirst("(?s).*" + SIZE + ".*", "$1"));
     }
 
@@ -42,7 +42,7 @@ final class EtcdRebuild implements Rebuild {
     public void whileHeld(Scene scene) {
         Workload set = scene.member().set();
         String pod = scene.member().name();
-        scene.console().run(Etcd.removal(set, Server.first(set), scene.peer().name(), pod));
-        Etcd.addition(set, Server.first(set), scene.peer().name(), pod).forEach(scene.console()::run);
+        scene.console().run(Etcd.removal(set, Server.of(set), scene.peer().name(), pod));
+        Etcd.addition(set, Server.of(set), scene.peer().name(), pod).forEach(scene.console()::run);
     }
 }

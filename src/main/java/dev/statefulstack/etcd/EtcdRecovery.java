@@ -70,8 +70,9 @@ final class EtcdRecovery {
                     set.document(), "set", "env", name, "-c", server.text("name"), Etcd.variable(STATE) + "=existing");
         }
         List<Node> words = Nodes.items(server.container(), flag.field());
-        String path = "/spec/template/spec/containers/" + set.containers().indexOf(server.container()) + "/"
-                + flag.field() + "/" + words.indexOf(flag.word());
+        String path = "/spec/template/spec/containers/"
+                + Nodes.maps(set.template(), "spec", "containers").indexOf(server.container()) + "/" + flag.field()
+                + "/" + words.indexOf(flag.word());
         String value = Nodes.text(flag.word()).startsWith(STATE) ? STATE + "=existing" : "existing";
         String patch = "[{\"op\":\"replace\",\"path\":\"" + path + "\",\"value\":\"" + value + "\"}]";
         return KubectlText.call(set.document(), "patch", name, "--type=json", "-p", patch);

@@ -6,7 +6,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -41,11 +40,11 @@ final class Server extends ServerContainer {
     static List<Server> in(List<Document> documents) {
         List<Server> servers = new ArrayList<>();
         for (Workload set : Workload.statefulSetsIn(documents)) {
-            for (MapNode container : set.containers()) {
+            for (MapNode container : set.serverCandidates()) {
                 if (Nodes.text(container, "name").equals(KafkaPlanner.CONTAINER)
                         || (set.document().isFromFile()
                                 && Kafka.isKnownImage(container)
-                                && !Kafka.CONNECT.equals(set.podLabels().get(Labels.NAME)))) {
+                                && !Kafka.CONNECT.equals(set.document().system()))) {
                     servers.add(new Server(set, container));
                 }
             }

@@ -39,6 +39,9 @@ public record Labels(
     /** The prefix of statefulstack's label and annotation keys. */
     public static final String PREFIX = "statefulstack.dev/";
 
+    /** The annotation in which the generator records what commands need to know about an object. */
+    public static final String DESCRIPTION = PREFIX + "description";
+
     /** Marks the Services that Prometheus scrapes, because other Services select the same pods. */
     public static final String SCRAPE = PREFIX + "scrape";
 
@@ -100,7 +103,7 @@ public record Labels(
     }
 
     /** Returns the value of {@link #INSTANCE}. */
-    private String instance() {
+    public String instance() {
         return release == null ? stack : release;
     }
 

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /** A file with the DNS name of each member, one a line. Its ConfigMap changes in place, so scaling restarts no pod. */
 @Internal
@@ -16,6 +17,11 @@ public final class MembersFile {
     public static final String FILE = DIRECTORY + "/" + KEY;
 
     private MembersFile() {}
+
+    /** Whether the data of a ConfigMap is this file, with a single member. */
+    public static boolean hasOneMember(Map<String, String> data) {
+        return data.size() == 1 && data.getOrDefault(KEY, "").lines().count() == 1;
+    }
 
     /** Mounts the list of these members in every group of the plan. The ConfigMap is in the plan that has the members. */
     public static Plan mountIn(Plan plan, Identity members) {

@@ -34,7 +34,7 @@ final class ExtensionChange {
     static void checkImage(StatefulSetPair set, Server old, Server now, Versions versions, Verdicts verdicts) {
         if (!old.text("image").equals(now.text("image"))
                 && set.before().replicas() > 0
-                && set.before().claimTemplates().size() == 1
+                && set.before().serverVolumes().size() == 1
                 && preloaded(Patroni.file(set.before(), versions.before())).contains("timescaledb")) {
             verdicts.add(
                     Effect.IN_PLACE,

@@ -35,7 +35,7 @@ final class FailoverSlots {
     }
 
     static boolean areIn(Workload set) {
-        return Nodes.contains(set.template(), SCRIPT);
+        return Nodes.contains(set.mainContainer(), SCRIPT);
     }
 
     static Map<String, String> parameters() {

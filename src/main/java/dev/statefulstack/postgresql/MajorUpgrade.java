@@ -120,7 +120,7 @@ final class MajorUpgrade {
         } else if (!others.isEmpty()) {
             return "change only the image in a major upgrade. First apply the other changes with the old image: "
                     + String.join(", ", others);
-        } else if (set.claimTemplates().size() != 1 || set.losesVolumesWhenScaled() || set.isOnDelete()) {
+        } else if (set.serverVolumes().size() != 1 || set.losesVolumesWhenScaled() || set.isOnDelete()) {
             return "the upgrade needs one PVC for each member, whenScaled: Retain, and RollingUpdate. First apply those with the old image";
         }
         return Patroni.file(set, manifests) == null

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class PostgreSqlAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
-        return Server.first(set).variable(Patroni.SCOPE) != null;
+        return Server.of(set).variable(Patroni.SCOPE) != null;
     }
 
     @Override
@@ -31,7 +31,7 @@ final class PostgreSqlAdministration implements Administration {
 
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
-        return RoleCheck.ofMember(PatroniHealth.of(Server.first(set)), answer -> PatroniHealth.role(answer, pod));
+        return RoleCheck.ofMember(PatroniHealth.of(Server.of(set)), answer -> PatroniHealth.role(answer, pod));
     }
 
     @Override
@@ -48,7 +48,7 @@ final class PostgreSqlAdministration implements Administration {
         return (set, primary, successor) -> List.of(Actions.exec(
                         set,
                         primary,
-                        Server.first(set).text("name"),
+                        Server.of(set).text("name"),
                         "patronictl",
                         "switchover",
                         "--force",
@@ -91,7 +91,7 @@ final class PostgreSqlAdministration implements Administration {
         String user = account == null ? "postgres" : account.user();
         String database = account == null ? "postgres" : account.login();
         String url = "postgresql://" + user + "@"
-                + (ca.isEmpty() ? Forwarding.LOOPBACK : Server.first(set).host(pod)) + ":"
+                + (ca.isEmpty() ? Forwarding.LOOPBACK : Server.of(set).host(pod)) + ":"
                 + Forwarding.PORT + "/" + database + "?target_session_attrs=read-write"
                 + (ca.isEmpty()
                         ? ""

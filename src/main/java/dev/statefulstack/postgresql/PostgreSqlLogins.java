@@ -54,7 +54,7 @@ final class PostgreSqlLogins {
             "database",
             STATE,
             Pattern.compile("\"database\":\\s*\"([a-z0-9-]+)\""),
-            container -> Patroni.SPEC.runs(container),
+            set -> Patroni.SPEC.servers(set),
             name -> List.of("sh", Patroni.FOLDER + "primary.sh", "psql", "-c", "DROP DATABASE \"" + name + "\""));
 
     private final Settings settings;

@@ -100,7 +100,7 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
                                             .map(pod -> Actions.exec(
                                                     set.after(),
                                                     pod,
-                                                    Server.first(set.after()).text("name"),
+                                                    Server.of(set.after()).text("name"),
                                                     "psql",
                                                     "-c",
                                                     "ALTER SYSTEM RESET synchronized_standby_slots",

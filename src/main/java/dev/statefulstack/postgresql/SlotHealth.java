@@ -16,7 +16,7 @@ final class SlotHealth {
     static List<HealthCheck> checks(Workload set) {
         return FailoverSlots.areIn(set)
                 ? List.of(HealthCheck.of(
-                        Server.first(set).text("name"),
+                        Server.of(set).text("name"),
                         List.of("python3", FailoverSlots.SCRIPT, "check"),
                         "slots checked",
                         SlotHealth::facts))
@@ -56,7 +56,7 @@ final class SlotHealth {
         String fix = (FailoverSlots.areIn(set) ? "create" : "call .failoverSlots(), and create")
                 + " the slot with the option failover";
         return HealthCheck.of(
-                Server.first(set).text("name"),
+                Server.of(set).text("name"),
                 List.of("psql", "-XAt", "-c", query),
                 "(?m)^slots:",
                 answer -> answer.lines()

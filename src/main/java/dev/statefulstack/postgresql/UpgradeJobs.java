@@ -54,11 +54,7 @@ record UpgradeJobs(Server old, Server now) {
     }
 
     String claim(String pod) {
-        return now.set().claimsOf(pod).get(0);
-    }
-
-    private String volume() {
-        return Nodes.text(now.set().claimTemplates().get(0), "metadata", "name");
+        return now.set().dataVolume() + "-" + pod;
     }
 
     private Action run(String command, String volumeKind, Object volumeSource) {
@@ -72,7 +68,7 @@ record UpgradeJobs(Server old, Server now) {
     private MapNode pod(String volumeKind, Object volumeSource) {
         Workload set = now.set();
         List<Node> volumes = new ArrayList<>(set.volumes());
-        volumes.add(tree("name", volume(), volumeKind, volumeSource));
+        volumes.add(tree("name", set.dataVolume(), volumeKind, volumeSource));
         volumes.add(tree("name", "upgrade", "emptyDir", Json.object()));
         return DerivedPods.spec(set).withEntry("volumes", new ListNode(volumes));
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class RabbitMqAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
-        return Server.first(set).variable(RabbitMq.NODE_NAME) != null;
+        return Server.of(set).variable(RabbitMq.NODE_NAME) != null;
     }
 
     @Override
@@ -59,7 +59,7 @@ final class RabbitMqAdministration implements Administration {
     /** The query parameters are those of RabbitMQ's own URIs, which only some client libraries read. */
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
-        Server server = Server.first(set);
+        Server server = Server.of(set);
         String ca = BackupJobs.secretAt(set, RabbitMqStack.TLS_FOLDER);
         String host = ca.isEmpty() ? "" : server.host(pod);
         String user = account == null ? server.env("RABBITMQ_DEFAULT_USER") : account.user();

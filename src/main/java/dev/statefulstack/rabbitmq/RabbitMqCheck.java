@@ -69,7 +69,7 @@ final class RabbitMqCheck implements ManifestCheck {
 
     /** Sidecars use the image for its CLI tools. */
     private static boolean isMain(Server server) {
-        return server.container().equals(server.set().containers().get(0));
+        return server.set().isMain(server.container());
     }
 
     private static void settings(Server server, ServerConfiguration configuration) {

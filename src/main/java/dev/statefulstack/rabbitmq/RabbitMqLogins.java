@@ -35,7 +35,7 @@ final class RabbitMqLogins {
             "virtual host",
             STATE,
             Pattern.compile("\\{\"([a-z0-9-]+)\", own}"),
-            container -> RabbitMq.SPEC.runs(container),
+            set -> RabbitMq.SPEC.servers(set),
             name -> List.of("rabbitmqctl", "delete_vhost", name));
 
     private RabbitMqLogins() {}

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.credential.BackupCredentials;
 import dev.statefulstack.internal.model.credential.Credential.Format;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.credential.SecretNeeds;
+import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.text.yaml.Json;
@@ -225,6 +226,11 @@ final class GeneratedSecrets {
         metadata.setNamespace(need.namespace());
         metadata.setLabels(all);
         metadata.setAnnotations(new LinkedHashMap<>(owner.annotations()));
+        // Several systems may share the object, so it names none.
+        metadata.getAnnotations()
+                .put(
+                        Labels.DESCRIPTION,
+                        Description.of(owner.stack(), "", need.namespace()).text());
         return metadata;
     }
 

@@ -62,6 +62,7 @@ record Pipeline(
         ConfigContractValidator.check(stack, settings, report);
         SecurityValidator.check(stack, settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);
+        Descriptions descriptions = new Descriptions(settings, plan, resources);
         Edits edits = new Edits(settings, report);
         FluxSubstitution flux = new FluxSubstitution(settings, resources, edits, report);
         edits.apply(resources);
@@ -70,6 +71,7 @@ record Pipeline(
         ContentNames names = new ContentNames(settings, plan, resources, edits, report);
         List<Document> documents = new ArrayList<>(resources.size());
         for (HasMetadata resource : resources) {
+            descriptions.addTo(resource);
             MapNode root = edits.walk(resource);
             if (root != null) {
                 MapNode complete = JobNames.complete(flux.protect(root, resource), resource, plan, names);

@@ -164,8 +164,7 @@ public final class Valkey {
 
     /** The image's CLI with its options for TLS, ready for more arguments. It reads the password from REDISCLI_AUTH. */
     static List<String> cli(Server server) {
-        boolean isRedis = server.text("image").contains("redis")
-                || SPEC.officialName(server.set()).equals("redis");
+        boolean isRedis = SPEC.officialName(server.set()).equals("redis");
         List<String> program = new ArrayList<>(List.of(isRedis ? "redis-cli" : "valkey-cli"));
         String tls = tls(server);
         if (!tls.isEmpty()) {
@@ -220,7 +219,8 @@ public final class Valkey {
 
     private static Relocation relocation(Workload set) {
         String copy = Relocation.restore(set, "load a fresh RDB file into the new primary");
-        return set.replicas() == 1 && !Nodes.contains(set.template(), "sentinel.")
+        return set.replicas() == 1
+                        && set.document().runtimeTexts().stream().noneMatch(text -> text.contains("sentinel."))
                 ? Relocation.orReuseVolumes(copy, "")
                 : Relocation.withNewVolumes(
                         copy,

@@ -29,7 +29,7 @@ final class ValkeyAdministration implements Administration {
 
     @Override
     public boolean servesClients(Workload set) {
-        Server server = Server.first(set);
+        Server server = Server.of(set);
         return Stream.of("valkey.conf", "redis.conf").anyMatch(file -> ValkeyFiles.isMounted(server.container(), file))
                 && !component(set).equals("sentinel");
     }
@@ -51,7 +51,7 @@ final class ValkeyAdministration implements Administration {
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
         return RoleCheck.ofMember(
-                Valkey.health(Server.first(set)),
+                Valkey.health(Server.of(set)),
                 servesClients(set) ? ValkeyHealth::roles : answer -> List.of(Role.other("sentinel")));
     }
 
@@ -73,7 +73,7 @@ final class ValkeyAdministration implements Administration {
 
     /** Without -e, the CLI exits with 0 after an error reply. */
     private static ClientShell client(Workload set, List<String> user) {
-        List<String> cli = Valkey.cli(Server.first(set));
+        List<String> cli = Valkey.cli(Server.of(set));
         List<String> options = new ArrayList<>(cli.subList(1, cli.size()));
         options.addAll(user);
         ClientShell prompt = ClientShell.withOptions(cli.get(0), options);
@@ -90,7 +90,7 @@ final class ValkeyAdministration implements Administration {
     /** The CLI verifies the CA, but no host name. Libraries verify both. */
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
-        Server server = Server.first(set);
+        Server server = Server.of(set);
         String ca = Valkey.tls(server).isEmpty() ? "" : BackupJobs.secretAt(set, Valkey.tls(server));
         String host = ca.isEmpty() ? "" : server.host(pod);
         List<Forwarding.SecretValue> password = Forwarding.passwordIn(server, "REDISCLI_AUTH", account);

@@ -18,8 +18,7 @@ final class ValkeyRebuild implements Rebuild {
         Workload set = scene.member().set();
         if (isSentinel(set)) {
             scene.console().await(() -> {
-                String info =
-                        scene.console().ask(scene.member().exec(Valkey.health(Server.first(set))), "sentinels=\\d");
+                String info = scene.console().ask(scene.member().exec(Valkey.health(Server.of(set))), "sentinels=\\d");
                 int known = Integer.parseInt(info.replaceFirst("(?s).*sentinels=(\\d{1,9}).*", "$1"));
                 return known < set.replicas() ? "it knows " + known + " of " + set.replicas() + " Sentinels" : "";
             });

@@ -26,8 +26,8 @@ final class ZooKeeperAdministration implements Administration {
 
     @Override
     public boolean isMember(Workload set) {
-        return Server.first(set).variable(ZooKeeper.EXTRA) != null
-                || ZooKeeper.SPEC.runs(Server.first(set).container());
+        return Server.of(set).variable(ZooKeeper.EXTRA) != null
+                || ZooKeeper.SPEC.runs(Server.of(set).container());
     }
 
     @Override
@@ -37,7 +37,7 @@ final class ZooKeeperAdministration implements Administration {
 
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
-        return RoleCheck.ofMember(ZooKeeper.health(Server.first(set)), ZooKeeperAdministration::role);
+        return RoleCheck.ofMember(ZooKeeper.health(Server.of(set)), ZooKeeperAdministration::role);
     }
 
     private static List<Role> role(String answer) {
@@ -69,7 +69,7 @@ final class ZooKeeperAdministration implements Administration {
 
     @Override
     public ClientShell shell(Workload set, String pod) {
-        String host = ca(set).isEmpty() ? "localhost" : Server.first(set).host(pod);
+        String host = ca(set).isEmpty() ? "localhost" : Server.of(set).host(pod);
         return ClientShell.withOptions(
                 "zkCli.sh", List.of("-server", host + ":" + ZooKeeperTls.CLIENT_PORT), "ls", "/");
     }
@@ -82,7 +82,7 @@ final class ZooKeeperAdministration implements Administration {
                     "--login: " + pod + " has no TLS, so a login cannot present its certificate"
                             + "\n  fix: call .secure(), or leave out --login");
         }
-        String flags = Server.first(set).env("CLIENT_JVMFLAGS")
+        String flags = Server.of(set).env("CLIENT_JVMFLAGS")
                 + " -Dzookeeper.ssl.keyStore.type=PEM -Dzookeeper.ssl.keyStore.location=" + LoginShell.FILE;
         return LoginShell.inPod(shell(set, pod)).with("CLIENT_JVMFLAGS", flags).withFile(account.proof());
     }
@@ -90,7 +90,7 @@ final class ZooKeeperAdministration implements Administration {
     /** The client verifies the name that it connects to, and has no option for another address. */
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
-        String host = ca(set).isEmpty() ? "" : Server.first(set).host(pod);
+        String host = ca(set).isEmpty() ? "" : Server.of(set).host(pod);
         String admin = BackupJobs.secretAt(set, SecurePaths.ADMIN_CERTIFICATE);
         List<Forwarding.SecretValue> keystore = admin.isEmpty()
                 ? List.of()

@@ -54,7 +54,25 @@ public final class Fabric8Baseline {
     }
 
     public static List<HasMetadata> resources() {
-        return List.of(files(), gate(), headless(), client(), statefulSet(), budget(), networkPolicy());
+        return List.of(
+                described(files(), ""),
+                described(gate(), ""),
+                described(headless(), " name=" + HEADLESS),
+                described(client(), " name=" + NAME),
+                described(
+                        statefulSet(),
+                        " name=" + NAME + " domain=cluster.local container=kafka image=kafka volume=data"),
+                described(budget(), ""),
+                described(networkPolicy(), ""));
+    }
+
+    private static HasMetadata described(HasMetadata object, String more) {
+        object.getMetadata()
+                .getAnnotations()
+                .put(
+                        "statefulstack.dev/description",
+                        "format=1 stack=" + NAME + " system=kafka namespace=" + NAMESPACE + more);
+        return object;
     }
 
     /** The texts stand in files, as anybody would have them. */

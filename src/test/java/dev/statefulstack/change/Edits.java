@@ -116,6 +116,14 @@ record Edits<S extends ServerBase<S>>(
         return Changes.between(old, snapshot(edited(before, names)));
     }
 
+    /** Returns the stack before and after one edit. */
+    List<S> versions(String name) {
+        S before = name.equals("phase:switch")
+                ? base.secure(Phase.PREPARE)
+                : name.matches("state:(start|stopped)") ? base.stopped() : base;
+        return List.of(before, edited(base, List.of(name)));
+    }
+
     private S edited(S stack, List<String> names) {
         S edited = stack;
         for (String name : names) {

@@ -11,6 +11,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.InvalidStackException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -191,14 +192,20 @@ class KafkaExternalTest {
                         .keepClientAddress());
         assertThat(service(stack, "kafka-external-2").getMetadata().getAnnotations())
                 .isEqualTo(Map.of(
-                        "example.com/owner", "shop",
-                        "external-dns.alpha.kubernetes.io/hostname", "kafka-2.example.com",
-                        "example.com/json", "{\"pod\":\"kafka-2\",\"id\":\"2\"}"));
+                        "example.com/owner",
+                        "shop",
+                        Labels.DESCRIPTION,
+                        "format=1 stack=kafka system=kafka namespace=production name=kafka-external-2",
+                        "external-dns.alpha.kubernetes.io/hostname",
+                        "kafka-2.example.com",
+                        "example.com/json",
+                        "{\"pod\":\"kafka-2\",\"id\":\"2\"}"));
         assertThat(service(stack, "kafka-external-bootstrap").getMetadata().getAnnotations())
                 .containsEntry("external-dns.alpha.kubernetes.io/hostname", "kafka-bootstrap.example.com");
         assertThat(service(stack, "kafka-external-2").getSpec().getExternalTrafficPolicy())
                 .isEqualTo("Local");
-        assertThat(service(stack, "kafka").getMetadata().getAnnotations()).containsOnlyKeys("example.com/owner");
+        assertThat(service(stack, "kafka").getMetadata().getAnnotations())
+                .containsOnlyKeys("example.com/owner", Labels.DESCRIPTION);
     }
 
     @Test

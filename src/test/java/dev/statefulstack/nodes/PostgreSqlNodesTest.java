@@ -10,9 +10,11 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.plan.Grant;
+import dev.statefulstack.postgresql.Patroni;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,14 +27,22 @@ class PostgreSqlNodesTest {
     @Test
     @Tag("published-postgresql")
     void aSecureStackFailsOver() throws IOException {
-        PostgreSqlStack withoutMailer = Refusals.withTestClients(SHOP.secure().login("orders"));
+        PostgreSqlStack withoutMailer = Refusals.withTestClients(
+                SHOP.secure().login("orders").annotation("example.com/runbook", "https://wiki.svc.example.com/db"));
         PostgreSqlStack stack = withoutMailer.login("mailer", Grant.read("orders"));
         try (Scenario scenario = new Scenario(SYSTEM)) {
-            scenario.start(stack.yaml());
+            scenario.start(withSidecar(scenario, stack));
             PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");
             PostgreSqlLoginClient client = new PostgreSqlLoginClient(scenario, members, stack.clientView());
             client.keepWriting();
             client.checkRefusals();
+            assertThat(members.field("shop-0", ".spec.containers[0].name")).isEqualTo("logs");
+            for (String pod : List.of("shop-1", "shop-0")) {
+                scenario.stage(
+                        "a switchover",
+                        () -> scenario.type("statefulstack switchover shop -n production --yes --to " + pod));
+                assertThat(members.primary()).isEqualTo(pod);
+            }
 
             failOver(scenario, members, withoutMailer);
             DailyChecks.checkBriefly(scenario, "shop");
@@ -161,6 +171,27 @@ class PostgreSqlNodesTest {
                     .as("a database that is opened again stays open")
                     .isEqualTo("billing reports");
         }
+    }
+
+    /** Adds a sidecar with Kustomize, which puts it before the server. */
+    private static String withSidecar(Scenario scenario, PostgreSqlStack stack) {
+        scenario.type("mkdir -p overlay");
+        scenario.file("overlay/all.yaml", stack.yaml());
+        scenario.file("overlay/kustomization.yaml", "resources: [all.yaml]\npatches: [{path: sidecar.yaml}]\n");
+        scenario.file("overlay/sidecar.yaml", """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: shop, namespace: production}
+                spec:
+                  template:
+                    spec:
+                      containers:
+                      - name: logs
+                        image: %s
+                        command: [sh, -c, "trap exit TERM; sleep 86400 & wait"]
+                        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                """.formatted(Patroni.SPEC.defaultImage()));
+        return scenario.type("kubectl kustomize overlay");
     }
 
     private static void failOver(Scenario scenario, PostgreSqlMembers members, PostgreSqlStack next) {

@@ -44,8 +44,7 @@ class PatroniHealthTest {
         Workload set = Workload.statefulSetsIn(
                         Snapshot.ofText("db", stack.yaml()).documents())
                 .get(0);
-        List<String> program =
-                new ArrayList<>(PatroniHealth.of(Server.first(set)).program());
+        List<String> program = new ArrayList<>(PatroniHealth.of(Server.of(set)).program());
         try (ServerSocket patroni = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             program.set(program.indexOf("" + Patroni.API_PORT), "" + patroni.getLocalPort());
             Collections.replaceAll(program, PostgreSqlConfig.MEMBERS_CA, ANY_CA.toString());

@@ -130,7 +130,7 @@ class PostgreSqlSecurityTest {
                 Workload.statefulSetsIn(Snapshot.ofText("db", yaml).documents()).get(0);
 
         for (String code :
-                List.of(yaml, PatroniHealth.of(Server.first(set)).program().toString())) {
+                List.of(yaml, PatroniHealth.of(Server.of(set)).program().toString())) {
             assertThat(Stream.of(code.split("create_default_context", -1)).skip(1))
                     .isNotEmpty()
                     .allMatch(rest -> rest.contains("verify_flags &= ~ssl.VERIFY_X509_STRICT"));

@@ -61,8 +61,7 @@ final class Autoscaling implements ManifestCheck {
 
     /** An unknown server may leave its cluster when it stops, so the finding is then an info. */
     private static void members(Workload set, Document scaler, Inventory all) {
-        boolean isKnown =
-                set.containers().stream().limit(1).anyMatch(server -> ServerPods.isKnown(server, all.facts()));
+        boolean isKnown = ServerPods.isKnown(set.mainContainer(), all.facts());
         if ((isKnown || namesItsPeers(set, all)) && !COPIES.matcher(set.name()).find()) {
             scaler.report(
                     isKnown ? REMOVES_MEMBERS : REMOVES_MEMBERS.as(Severity.INFO),

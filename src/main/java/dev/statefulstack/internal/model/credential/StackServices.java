@@ -3,27 +3,23 @@ package dev.statefulstack.internal.model.credential;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.ServiceAddress;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.TargetCluster;
-import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The StatefulSets and DNS names of the stack that a workload belongs to, as far as manifests show them. */
 final class StackServices {
-    private static final Pattern DOMAIN = Pattern.compile("\\.svc\\.([a-z0-9-]++(?:\\.[a-z0-9-]++)*+)");
 
     private final Map<String, List<Document>> byStack = new HashMap<>();
 
@@ -100,35 +96,17 @@ final class StackServices {
         return server.serviceName().isEmpty() ? List.of() : List.of(server.serviceName());
     }
 
-    /** Whether the client's pod template has the address of one of the stack's Services. */
+    /** Whether the client's pod spec has the address of one of the stack's Services. */
     boolean isCalledBy(Workload member, Workload client) {
+        Set<ServiceAddress> called = ServiceAddress.in(client.document().runtimeTexts());
         return statefulSets(member).stream()
                 .flatMap(server -> services(server).stream())
-                .anyMatch(service ->
-                        Nodes.contains(client.template(), service.name() + "." + service.namespace() + ".svc"));
+                .anyMatch(service -> called.contains(ServiceAddress.of(service)));
     }
 
-    /** Takes the cluster domain from the first full name among the stack's objects. */
     Dns dns(Workload member) {
-        String domain = objects(member).stream()
-                .map(document -> domain(document.root()))
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElse("cluster.local");
-        return new Dns(new TargetCluster(member.namespace(), domain, KubernetesVersion.FLOOR));
-    }
-
-    private static String domain(Node node) {
-        List<Node> children = node instanceof MapNode map
-                ? map.entries().stream().map(MapNode.Entry::value).toList()
-                : node instanceof ListNode list ? list.items() : List.of();
-        for (Node child : children) {
-            String found = domain(child);
-            if (!found.isEmpty()) {
-                return found;
-            }
-        }
-        Matcher name = DOMAIN.matcher(Nodes.text(node));
-        return name.find() ? name.group(1) : "";
+        String domain = member.clusterDomain(objects(member));
+        return new Dns(new TargetCluster(
+                member.namespace(), domain.isEmpty() ? "cluster.local" : domain, KubernetesVersion.FLOOR));
     }
 }

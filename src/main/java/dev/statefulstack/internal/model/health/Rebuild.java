@@ -44,7 +44,7 @@ public interface Rebuild {
     record Pod(Workload set, String name) {
         /** Returns a program in the server's container. */
         public Operation.Exec exec(String... program) {
-            return new Operation.Exec(name, Server.first(set).text("name"), List.of(program), List.of());
+            return new Operation.Exec(name, Server.of(set).text("name"), List.of(program), List.of());
         }
 
         public Operation.Exec exec(HealthCheck check) {

@@ -13,8 +13,8 @@ public final class BackupJobs {
 
     /** Returns the purpose of a CronJob, a Job or its pod, as in {@link BackupPaths}; empty if it has nothing to do with backups. */
     public static String purpose(Workload workload) {
-        List<MapNode> containers = workload.containers();
-        return !containers.isEmpty() && runsScript(containers.get(0)) ? Nodes.text(containers.get(0), "name") : "";
+        MapNode main = workload.mainContainer();
+        return runsScript(main) ? Nodes.text(main, "name") : "";
     }
 
     /** Returns the CronJobs with this purpose. */

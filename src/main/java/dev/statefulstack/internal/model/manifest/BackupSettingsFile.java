@@ -1,11 +1,13 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.Names;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The shell variables that tell a stack's backup scripts where to store backups, and how many to keep. */
 @Internal
@@ -19,13 +21,12 @@ public record BackupSettingsFile(String text) {
         return new BackupSettingsFile(Nodes.text(configMap.root(), "data", BackupPaths.SETTINGS));
     }
 
-    /** {@code s3://bucket/path at https://endpoint}; empty if the stack takes no backups. */
-    public String location() {
-        Matcher store = STORE.matcher(text);
-        return store.find()
-                ? "s3://" + value(store.group(1), "bucket") + "/" + value(store.group(1), "path") + " at "
-                        + value(store.group(1), "endpoint")
-                : "";
+    /** Whether the scripts back up to this location. They do not if an overlay or an edit has replaced the file. */
+    boolean names(BackupLocation location) {
+        String store = store();
+        String[] bucketAndPath = location.url().replaceFirst("^\\w+://", "").split("/", 2);
+        return Stream.concat(Stream.of(location.endpoint()), Stream.of(bucketAndPath))
+                .allMatch(value -> store.contains("=" + BackupMethod.quoted(value)));
     }
 
     /** The settings of the store that the stack backs up to; empty for none. */

@@ -33,6 +33,7 @@ public final class Document {
     private final @Nullable Report report;
     private @Nullable Redactor redactor;
     private @Nullable Placeholders placeholders;
+    private @Nullable Description description;
 
     /**
      * Creates a document with the namespace in its metadata, if any.
@@ -171,10 +172,44 @@ public final class Document {
         return group() + "/" + kind + "/" + namespace + "/" + name;
     }
 
+    /** Returns the value of one of its own labels; empty if it lacks that. */
+    public String label(String key) {
+        return Nodes.text(root, "metadata", "labels", key);
+    }
+
+    /** Returns what the generator has recorded about it. */
+    public Description description() {
+        if (description == null) {
+            description = Description.parse(Description.textIn(root));
+        }
+        return description;
+    }
+
     /** Returns the name of the stack or Helm release that it belongs to, or its own name. */
     public String stack() {
-        String instance = Nodes.text(root, "metadata", "labels", Labels.INSTANCE);
-        return instance.isEmpty() ? name : instance;
+        return description().exists() ? description().stack() : Inference.stack(this);
+    }
+
+    /** Returns the system of its stack, such as {@code kafka}; empty if that is unknown. */
+    public String system() {
+        return description().exists() ? description().system() : Inference.system(this);
+    }
+
+    /** Returns the strings that programs in pods get from it: a pod spec, or a ConfigMap's data. Metadata is left out. */
+    public List<String> runtimeTexts() {
+        return Nodes.texts(kind.equals("ConfigMap") ? root.get("data") : Nodes.find(Workload.templateOf(root), "spec"));
+    }
+
+    /** Returns a copy with this annotation, or without it if the value is empty. */
+    public Document withAnnotation(String key, String value) {
+        if (!(root.get("metadata") instanceof MapNode metadata)) {
+            return this;
+        }
+        MapNode annotations = (metadata.get("annotations") instanceof MapNode map ? map : new MapNode(List.of()))
+                .withEntry(key, value.isEmpty() ? null : ScalarNode.string(value));
+        return withRoot(root.with(
+                "metadata",
+                metadata.withEntry("annotations", annotations.entries().isEmpty() ? null : annotations)));
     }
 
     /** Returns its {@link #stack} with the namespace: {@code production/kafka}. */
@@ -194,7 +229,10 @@ public final class Document {
 
     /** Whether a stack generated it, in this run or earlier. Its mistakes must then be fixed in Java. */
     public boolean isGenerated() {
-        return Nodes.text(root, "metadata", "labels", Labels.MANAGED_BY).equals(Labels.MANAGER);
+        String manager = label(Labels.MANAGED_BY);
+        // Overlays and Helm overwrite the label. Whoever removes it takes the object over.
+        return manager.equals(Labels.MANAGER)
+                || (!manager.isEmpty() && description().exists());
     }
 
     /** {@code StatefulSet production/kafka}. */

@@ -74,11 +74,13 @@ public record Egress(Kind kind, String name, String port, String namespace, List
     private static List<Egress> stores(Workload workload, BackupSettingsFile file) {
         List<Egress> found = new ArrayList<>();
         for (String directory : List.of(BackupPaths.STORE, BackupPaths.SOURCE)) {
-            String settings = directory.equals(BackupPaths.STORE) ? file.store() : file.restore();
-            if (!BackupJobs.secretAt(workload, BackupPaths.passphraseIn(directory))
-                    .isEmpty()) {
-                store(BackupSettingsFile.value(settings, "endpoint"), workload).ifPresent(found::add);
-                if (BackupSettingsFile.value(settings, "key_file").isEmpty()) {
+            BackupLocation location =
+                    directory.equals(BackupPaths.STORE) ? workload.backup(file) : Inference.backup(file.restore());
+            if (location != null
+                    && !BackupJobs.secretAt(workload, BackupPaths.passphraseIn(directory))
+                            .isEmpty()) {
+                store(location.endpoint(), workload).ifPresent(found::add);
+                if (!location.hasKeys()) {
                     found.add(new Egress(
                             Kind.EXTERNAL, "the token service of the workload identity on TCP port 443", "443"));
                 }

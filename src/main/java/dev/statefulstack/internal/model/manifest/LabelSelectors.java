@@ -1,10 +1,13 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the selectors of NetworkPolicies, including their expressions. An empty selector selects everything. */
@@ -41,5 +44,13 @@ public final class LabelSelectors {
             case "DoesNotExist" -> value == null;
             default -> true;
         };
+    }
+
+    /** Returns a selector for generated objects. It also has the values that an overlay has given to the label of these ones. */
+    public static String ofGenerated(List<Document> objects) {
+        Set<String> managers = new TreeSet<>(List.of(Labels.MANAGER));
+        objects.stream().filter(Document::isGenerated).forEach(each -> managers.add(each.label(Labels.MANAGED_BY)));
+        return Labels.MANAGED_BY
+                + (managers.size() == 1 ? "=" + Labels.MANAGER : " in (" + String.join(",", managers) + ")");
     }
 }

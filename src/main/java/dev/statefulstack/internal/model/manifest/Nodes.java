@@ -165,6 +165,23 @@ public final class Nodes {
         return node instanceof ScalarNode scalar && scalar.text().contains(text);
     }
 
+    /** Returns all values at the node and below it, without the keys. */
+    public static List<String> texts(@Nullable Node node) {
+        List<String> texts = new ArrayList<>();
+        addTexts(node, texts);
+        return texts;
+    }
+
+    private static void addTexts(@Nullable Node node, List<String> texts) {
+        if (node instanceof MapNode map) {
+            map.entries().forEach(entry -> addTexts(entry.value(), texts));
+        } else if (node instanceof ListNode list) {
+            list.items().forEach(item -> addTexts(item, texts));
+        } else if (node != null) {
+            texts.add(text(node));
+        }
+    }
+
     /** The number of values at the node and below it in which the pattern is found. */
     public static int count(Node node, Pattern pattern) {
         int count = node instanceof ScalarNode scalar

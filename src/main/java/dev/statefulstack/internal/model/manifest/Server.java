@@ -5,7 +5,6 @@ import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** A server without system-specific accessors. */
 @Internal
@@ -14,22 +13,16 @@ public final class Server extends ServerContainer {
         super(set, container);
     }
 
-    /** Returns the first container, which is the server in every StatefulSet that a stack generates. */
-    public static Server first(Workload set) {
-        List<MapNode> containers = set.containers();
-        return new Server(set, containers.isEmpty() ? new MapNode(List.of()) : containers.get(0));
+    /** Returns the server in the workload's {@linkplain Workload#mainContainer main container}. */
+    public static Server of(Workload set) {
+        return new Server(set, set.mainContainer());
     }
 
-    /** Returns the pod's name in DNS, which a stack's certificate covers. Only other names in the template show the cluster domain. */
+    /** Returns the pod's name in DNS, which a stack's certificate covers. */
     public String host(String pod) {
-        String zone = "." + set().namespace() + ".svc.";
-        Pattern name = Pattern.compile(Pattern.quote(zone) + "([a-z0-9.-]*[a-z0-9])");
-        String domain = Nodes.all(set().template(), "spec.containers.env.value").stream()
-                .flatMap(value -> name.matcher(Nodes.text(value)).results())
-                .map(found -> "." + found.group(1))
-                .findFirst()
-                .orElse("");
-        return pod + "." + set().serviceName() + "." + set().namespace() + ".svc" + domain;
+        String domain = set().clusterDomain(List.of());
+        return pod + "." + set().serviceName() + "." + set().namespace() + ".svc"
+                + (domain.isEmpty() ? "" : "." + domain);
     }
 
     /** Returns only the servers that were read from files, for advice that {@code lint} gives and {@code generate} does not. */

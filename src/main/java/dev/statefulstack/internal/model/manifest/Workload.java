@@ -130,6 +130,55 @@ public record Workload(Document document, MapNode template) {
                         .toList();
     }
 
+    /** Returns the container of the server, or of a Job's program; an empty map if there is no container. */
+    public MapNode mainContainer() {
+        String name = document.description().pods().container();
+        MapNode recorded = name.isEmpty() ? null : Nodes.named(Nodes.maps(template, "spec", "containers"), name);
+        return recorded != null ? recorded : Objects.requireNonNullElse(Inference.container(this), NOTHING);
+    }
+
+    public boolean isMain(MapNode container) {
+        return Nodes.text(container, "name").equals(Nodes.text(mainContainer(), "name"));
+    }
+
+    /** Returns the containers that may run a server. A sidecar of a generated pod does not, whatever its image is. */
+    public List<MapNode> serverCandidates() {
+        List<MapNode> all = containers();
+        return all.size() > 1 && document.isGenerated() ? List.of(mainContainer()) : all;
+    }
+
+    /** Returns the names of the PVC templates that the {@link #mainContainer} mounts. */
+    public List<String> serverVolumes() {
+        List<MapNode> mounts = Nodes.maps(mainContainer(), "volumeMounts");
+        return claimTemplates().stream()
+                .map(claim -> Nodes.text(claim, "metadata", "name"))
+                .filter(name -> Nodes.named(mounts, name) != null)
+                .toList();
+    }
+
+    /** Returns the name of the PVC template with the server's data; empty if there is none. */
+    public String dataVolume() {
+        String recorded = document.description().pods().volume();
+        return hasClaimTemplate(recorded) ? recorded : Inference.dataVolume(this);
+    }
+
+    /** Returns the DNS domain of the Kubernetes cluster; empty if neither it nor these objects of its stack show that. */
+    public String clusterDomain(List<Document> stack) {
+        String recorded = document.description().pods().clusterDomain();
+        return recorded.isEmpty() ? Inference.clusterDomain(this, stack) : recorded;
+    }
+
+    /** Returns the namespace for which its stack, which has these objects, was generated. */
+    public String generatedNamespace(List<Document> stack) {
+        return document.description().exists() ? document.description().namespace() : Inference.namespace(this, stack);
+    }
+
+    /** Returns where its stack backs up to, given the settings that its pods mount; null if it takes no backups. */
+    public @Nullable BackupLocation backup(BackupSettingsFile settings) {
+        BackupLocation recorded = document.description().backup();
+        return recorded != null && settings.names(recorded) ? recorded : Inference.backup(settings.store());
+    }
+
     /** Whether the pods have no readiness or startup probe, so that they are ready as soon as their containers run. */
     public boolean isReadyAtOnce() {
         for (MapNode container : containers()) {

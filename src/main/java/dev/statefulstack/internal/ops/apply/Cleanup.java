@@ -7,13 +7,11 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.plan.Labels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,8 +90,7 @@ record Cleanup(Session session, StackName stack, List<Document> manifests, List<
         Map<String, Administration> known = new HashMap<>();
         for (Workload set : Workload.statefulSetsIn(manifests)) {
             Optional.ofNullable(StackSystems.of(set, systems))
-                    .ifPresent(system ->
-                            known.put(Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME), system));
+                    .ifPresent(system -> known.put(set.document().system(), system));
         }
         return LiveStacks.read(session.kube, stack.namespace(), known).stream()
                 .filter(each -> each.name().equals(stack.name()) && !each.sets().isEmpty())

@@ -189,7 +189,7 @@ final class Deliveries {
     private List<Delivery> jobs() {
         List<Delivery> jobs = new ArrayList<>();
         for (Workload job : plan.key().isEmpty() ? List.<Workload>of() : manifests) {
-            boolean maintainsUsers = Nodes.contains(job.template(), SecurePaths.DESIRED_STATE);
+            boolean maintainsUsers = Nodes.contains(job.mainContainer(), SecurePaths.DESIRED_STATE);
             boolean isWanted = maintainsUsers
                     ? isKind(job, "CronJob")
                             && plan.uses().stream().anyMatch(use -> isSameStack(use.workload(), job))

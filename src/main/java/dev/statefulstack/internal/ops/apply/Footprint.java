@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the actions of an unfinished {@code apply} have done to a stack's StatefulSets, and how to take that back. */
@@ -174,12 +173,8 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
         return new Workload(set).replicas();
     }
 
-    /** Returns the image of a workload's first container. */
+    /** Returns the image of a workload's main container. */
     static String image(Document workload) {
-        return new Workload(workload)
-                .containers().stream()
-                        .limit(1)
-                        .map(each -> Nodes.text(each, "image"))
-                        .collect(Collectors.joining());
+        return Nodes.text(new Workload(workload).mainContainer(), "image");
     }
 }

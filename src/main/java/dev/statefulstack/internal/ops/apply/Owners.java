@@ -2,11 +2,9 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.plan.Labels;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -79,7 +77,7 @@ final class Owners {
     }
 
     private List<String> labels(Document object) {
-        return List.of(namespace(object), object.stack(), Nodes.text(object.root(), "metadata", "labels", Labels.NAME));
+        return List.of(namespace(object), object.stack(), object.system());
     }
 
     private List<String> name(Document object) {

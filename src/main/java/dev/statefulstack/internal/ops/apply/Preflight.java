@@ -129,7 +129,7 @@ final class Preflight {
                 || former(workload.document()).isEmpty()) {
             return false;
         }
-        String image = Nodes.text(workload.containers().get(0), "image");
+        String image = Nodes.text(workload.mainContainer(), "image");
         return Stream.concat(
                         Workload.in(before).stream(),
                         Workload.in(after).stream().filter(Workload::isStatefulSet))

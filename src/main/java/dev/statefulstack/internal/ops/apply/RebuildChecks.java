@@ -72,7 +72,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                 continue;
             }
             Rebuild.Scene measured = scene.isUp() ? scene : ofPeer(scene);
-            long used = Nodes.maps(Server.first(measured.member().set()).container(), "volumeMounts").stream()
+            long used = Nodes.maps(Server.of(measured.member().set()).container(), "volumeMounts").stream()
                     .filter(mount -> Nodes.text(mount, "name").equals(Nodes.text(template, "metadata", "name")))
                     .mapToLong(mount -> system().rebuild().usedBytes(measured, Nodes.text(mount, "mountPath")))
                     .sum();

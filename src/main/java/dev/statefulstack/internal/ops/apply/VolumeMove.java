@@ -1,12 +1,10 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
-import dev.statefulstack.plan.Labels;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -22,7 +20,7 @@ final class VolumeMove {
 
     VolumeMove(Session session, Workload manifest, Administration system) {
         this.session = session;
-        String label = Nodes.text(manifest.document().root(), "metadata", "labels", Labels.NAME);
+        String label = manifest.document().system();
         LiveStack found =
                 LiveStacks.read(session.kube, manifest.namespace(), Collections.singletonMap(label, system)).stream()
                         .filter(each ->

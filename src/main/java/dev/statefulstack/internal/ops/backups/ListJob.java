@@ -66,7 +66,7 @@ record ListJob(MapNode job, MapNode scripts) {
     }
 
     /**
-     * @param reader a CronJob, Job or StatefulSet whose first container can read the store
+     * @param reader a CronJob, Job or StatefulSet whose main container can read the store
      * @param name that of the Job and of its ConfigMap
      */
     static ListJob of(Workload reader, Store store, List<Document> documents, String name) {
@@ -77,7 +77,7 @@ record ListJob(MapNode job, MapNode scripts) {
             throw new UnusableInputException("the manifests lack the ConfigMap of " + reader.document()
                     + "\n  fix: name all manifests of the stack");
         }
-        MapNode original = reader.containers().get(0);
+        MapNode original = reader.mainContainer();
         List<Node> mounts = Nodes.items(original, "volumeMounts").stream()
                 .filter(store::needs)
                 .toList();

@@ -8,12 +8,12 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.change.UnusedConfigMaps;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.LabelSelectors;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
@@ -138,7 +138,7 @@ public final class Cluster {
         List<String> printed = new ArrayList<>();
         printed.add(named(names));
         for (String namespace : namespaces) {
-            List<String> words = new ArrayList<>(List.of("get", KINDS, "-l", Labels.MANAGED_BY + "=" + Labels.MANAGER));
+            List<String> words = new ArrayList<>(List.of("get", KINDS, "-l", LabelSelectors.ofGenerated(names)));
             if (!namespace.isEmpty()) {
                 words.addAll(List.of("-n", namespace));
             }

@@ -81,7 +81,7 @@ public final class RightCluster {
                                     "",
                                     "get",
                                     "statefulsets,deployments",
-                                    "--selector=" + Labels.MANAGED_BY + "=" + Labels.MANAGER,
+                                    "--selector=" + Labels.MANAGED_BY,
                                     "-o",
                                     "yaml"))
                     .orThrowUnlessForbidden("which environment runs in " + namespace);

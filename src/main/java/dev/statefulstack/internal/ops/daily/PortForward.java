@@ -223,7 +223,7 @@ public final class PortForward {
                     "jsonpath={.data." + value.key().replace(".", "\\.") + "}");
             text.append(line(value.what(), get + " | base64 -d"));
         }
-        String host = Server.first(member.set()).host(member.name());
+        String host = Server.of(member.set()).host(member.name());
         out.print(Printable.text(text.toString().replace(host, certifiedName.apply(host))));
         out.flush();
     }

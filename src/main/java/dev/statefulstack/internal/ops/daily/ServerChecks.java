@@ -56,7 +56,7 @@ final class ServerChecks {
 
     /** The paths at which the server mounts its PVCs. */
     private static List<String> volumes(Workload set) {
-        return Nodes.maps(Server.first(set).container(), "volumeMounts").stream()
+        return Nodes.maps(Server.of(set).container(), "volumeMounts").stream()
                 .filter(mount -> set.hasClaimTemplate(Nodes.text(mount, "name")))
                 .map(mount -> Nodes.text(mount, "mountPath"))
                 .toList();

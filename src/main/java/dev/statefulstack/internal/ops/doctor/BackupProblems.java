@@ -75,7 +75,7 @@ final class BackupProblems {
         return purpose.isEmpty() || !workload.podLabels().containsKey(Labels.INSTANCE)
                 ? ""
                 : purpose + " of " + workload.namespace() + "/"
-                        + workload.document().stack();
+                        + workload.podLabels().get(Labels.INSTANCE);
     }
 
     private static long created(Pod pod) {

@@ -2,9 +2,9 @@ package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -55,8 +55,9 @@ record Diagnosis(Members members, List<Problem> problems) {
     /** Identifies the system that the StatefulSet belongs to; empty if it has no instance label. */
     String instance() {
         Workload set = members.set();
-        String instance = Nodes.text(set.document().root(), "metadata", "labels", "app.kubernetes.io/instance");
-        return instance.isEmpty() ? "" : set.namespace() + "/" + instance;
+        return set.document().label(Labels.INSTANCE).isEmpty()
+                ? ""
+                : set.document().stackId();
     }
 
     String text() {

@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.Question.Topic;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +37,7 @@ final class Questions {
                 questions.add(new Question(set, pod.name(), others, Topic.NAMES));
             }
             Set<String> measured = new HashSet<>();
-            for (MapNode container : set.containers()) {
+            for (MapNode container : serverFirst(set)) {
                 String name = Nodes.text(container, "name");
                 List<Mount> mounts = pod.claimMounts(name).stream()
                         .filter(mount -> measured.add(mount.claim()))
@@ -59,8 +60,15 @@ final class Questions {
         return questions;
     }
 
+    /** Sorts the containers so that the server measures a volume that it shares: a sidecar may have no {@code df}. */
+    private static List<MapNode> serverFirst(Workload set) {
+        return set.containers().stream()
+                .sorted(Comparator.comparing(each -> !set.isMain(each)))
+                .toList();
+    }
+
     private String container() {
-        return Nodes.text(members.set().containers().get(0), "name");
+        return Nodes.text(members.set().mainContainer(), "name");
     }
 
     private HealthCheck host(Pod pod) {

@@ -70,7 +70,7 @@ public record StackDrift(
 
     /** Returns the values of {@link Labels#NAME} on the pods of the CronJob, and on those of its stack's Job. */
     static List<String> podNames(Document resync) {
-        String system = Nodes.text(resync.root(), "metadata", "labels", Labels.NAME);
+        String system = resync.system();
         return List.of(Task.name(system, DesiredState.JOB), Task.name(system, DesiredState.CRON_JOB));
     }
 

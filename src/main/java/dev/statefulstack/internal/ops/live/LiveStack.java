@@ -36,7 +36,7 @@ public record LiveStack(
             Workload set, String name, @Nullable Document pod) {
         /** Returns the server's container. */
         public String container() {
-            return Server.first(set).text("name");
+            return Server.of(set).text("name");
         }
 
         public boolean isReady() {

@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds stacks by the labels that every version of statefulstack has written. */
+/** Finds running stacks by their descriptions, or by the labels that every version of statefulstack has written. */
 @Internal
 public final class LiveStacks {
-    private static final String GENERATED = "--selector=" + Labels.MANAGED_BY + "=" + Labels.MANAGER;
+    /** Any value counts, because an overlay may have changed it. */
+    private static final String MANAGED = "--selector=" + Labels.MANAGED_BY;
+
     private static final String WORKLOADS = "statefulsets,deployments";
 
     private LiveStacks() {}
@@ -97,7 +99,7 @@ public final class LiveStacks {
     }
 
     private static List<Document> objects(Kube kube, String namespace, String kinds) {
-        return kube.read(namespace, kinds, GENERATED)
+        return kube.read(namespace, kinds, MANAGED)
                 .orThrow("the stacks in " + describe(namespace))
                 .documents();
     }
@@ -132,7 +134,7 @@ public final class LiveStacks {
     }
 
     /**
-     * Returns what all workloads, Jobs and CronJobs of one stack share. The instance is that of the pods, because Argo CD's label
+     * Returns what all workloads, Jobs and CronJobs of one stack share. Without a description, the instance is that of the pods, because Argo CD's label
      * tracking overwrites the object's own. Stacks that took over one Helm release differ only in their system.
      */
     public static String id(Workload workload) {
@@ -140,12 +142,14 @@ public final class LiveStacks {
     }
 
     private static String instance(Workload workload) {
-        return workload.podLabels()
-                .getOrDefault(Labels.INSTANCE, workload.document().stack());
+        Document object = workload.document();
+        return object.description().exists()
+                ? object.stack()
+                : workload.podLabels().getOrDefault(Labels.INSTANCE, object.stack());
     }
 
     private static String system(Workload workload) {
-        return Nodes.text(workload.document().root(), "metadata", "labels", Labels.NAME);
+        return workload.document().system();
     }
 
     private static LiveStack stack(

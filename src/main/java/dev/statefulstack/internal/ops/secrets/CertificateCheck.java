@@ -133,7 +133,8 @@ final class CertificateCheck {
                         fix));
     }
 
-    private CertificateStatus ofUser(Secret secret, @Nullable Document controller) {
+    /** For a certificate that somebody else has issued. */
+    CertificateStatus ofUser(Secret secret, @Nullable Document controller) {
         List<String> lacking = lacking(secret, required());
         CertificateExpiry expiry = expiry(secret);
         List<String> problems = problems(expiry, lacking);

@@ -91,7 +91,10 @@ final class Inspection {
                 found.addAll(renewal(need, secret));
             }
             if (found.isEmpty()) {
-                found.add(new SecretStatus(need, secret == null ? State.PROVIDED : State.EXISTS, List.of(), List.of()));
+                found.add(
+                        secret == null
+                                ? new SecretStatus(need, State.PROVIDED, List.of(), List.of())
+                                : new SecretStatus(need, State.EXISTS, List.of(), wrongNames(need, secret)));
             }
             all.addAll(found);
         }
@@ -178,6 +181,15 @@ final class Inspection {
         }
         return data.computeIfAbsent(need.namespace(), namespace -> new ExistingData(store.claimsAndPods(namespace)))
                 .objection(need, name, key, secretExists);
+    }
+
+    /** Returns a warning if somebody else's certificate lacks names. It changes no exit code, because no client may use those names. */
+    private List<String> wrongNames(SecretNeed need, Secret secret) {
+        CertificateStatus status =
+                need.certificate() == null ? null : new CertificateCheck(this, need, now).ofUser(secret, null);
+        return status == null || !status.lacksNames()
+                ? List.of()
+                : List.of("warning: " + String.join("; ", status.problems()), "fix: " + status.fix());
     }
 
     private List<SecretStatus> renewal(SecretNeed need, Secret secret) {

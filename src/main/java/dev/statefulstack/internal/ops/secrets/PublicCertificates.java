@@ -36,12 +36,14 @@ public final class PublicCertificates {
          */
         public String covering(String host) {
             String wildcard = host.replaceFirst("^[^.]*", "*");
+            String local = host.replaceFirst("\\.svc\\..*", ".svc") + ".";
             Set<String> names =
                     Pem.certificates(chain).stream().findFirst().map(Pem::names).orElseGet(TreeSet::new);
             return names.contains(host) || names.contains(wildcard)
                     ? host
                     : names.stream()
-                            .filter(name -> name.startsWith(wildcard + ".") || name.startsWith(host + "."))
+                            .filter(name -> (name + ".").startsWith(local)
+                                    || (name + ".").startsWith(local.replaceFirst("^[^.]*", "*")))
                             .map(name -> host.replaceFirst("\\..*", "") + name.substring(name.indexOf('.')))
                             .findFirst()
                             .orElse(host);

@@ -25,20 +25,17 @@ public final class Member extends ServerContainer {
     }
 
     /**
-     * The server is the container that mounts a PVC, or else the first container.
+     * Finds the StatefulSet's server and its data volume.
      *
      * @param systems the candidate systems
      */
     static Member of(Workload set, List<ImportBase<?>> systems) {
-        for (MapNode container : set.containers()) {
-            for (MapNode claim : set.claimTemplates()) {
-                if (Nodes.named(Nodes.maps(container, "volumeMounts"), Nodes.text(claim, "metadata", "name")) != null) {
-                    return new Member(set, container, claim, systems);
-                }
-            }
-        }
-        return new Member(
-                set, set.containers().isEmpty() ? NOTHING : set.containers().get(0), NOTHING, systems);
+        String volume = set.dataVolume();
+        MapNode claim = set.claimTemplates().stream()
+                .filter(each -> Nodes.text(each, "metadata", "name").equals(volume))
+                .findFirst()
+                .orElse(NOTHING);
+        return new Member(set, set.mainContainer(), claim, systems);
     }
 
     /** The data volumeClaimTemplate; empty if there is none. */

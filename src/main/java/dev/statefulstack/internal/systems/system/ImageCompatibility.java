@@ -45,6 +45,11 @@ public final class ImageCompatibility implements SystemComparison {
     }
 
     @Override
+    public List<ManifestCheck> checks() {
+        return systems.stream().map(SystemSpec::check).toList();
+    }
+
+    @Override
     public @Nullable Product product(Workload workload) {
         return systems.stream()
                 // A stack's own system comes first, because Kafka Connect has Kafka's image.
@@ -132,7 +137,7 @@ public final class ImageCompatibility implements SystemComparison {
     private List<SystemSpec> running(Workload set) {
         List<SystemSpec> found = new ArrayList<>();
         for (SystemSpec system : systems) {
-            if (set.containers().stream().anyMatch(system::runs)) {
+            if (set.serverCandidates().stream().anyMatch(system::runs)) {
                 found.add(system);
             }
         }

@@ -27,8 +27,8 @@ record ServerVersion(Version number, boolean isDeclared) {
         Version declared = system.isStackMember(set)
                 ? parse(Nodes.text(set.document().root(), "metadata", "labels", Labels.VERSION))
                 : null;
-        for (MapNode container : set.containers()) {
-            ImageReference image = system.runs(container) ? Workload.image(container) : null;
+        for (MapNode container : set.serverCandidates()) {
+            ImageReference image = system.imageOf(set, container);
             if (image != null && image.tag() != null) {
                 Version tag = parse(image.tag());
                 if (tag != null && (declared == null || overrides(tag, declared, image, system))) {

@@ -26,13 +26,11 @@ import dev.statefulstack.internal.model.health.LogMessage;
 import dev.statefulstack.internal.model.health.Recovery;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.tree.MapNode;
@@ -560,8 +558,9 @@ public final class SystemSpec implements ServerFacts {
     }
 
     /** A custom stack may run the same image, under its own name. */
-    private boolean isOfStack(Workload set, String label) {
-        return set.document().isGenerated() && (label.equals(name) || images.contains(label));
+    private boolean isOfStack(Workload set) {
+        String system = set.document().system();
+        return set.document().isGenerated() && (system.equals(name) || images.contains(system));
     }
 
     /** Whether the system's stack has generated this StatefulSet of servers. Their image may have any name. */
@@ -569,12 +568,8 @@ public final class SystemSpec implements ServerFacts {
         return administration != null
                 && set.isStatefulSet()
                 && !set.containers().isEmpty()
-                && isOfStack(set, nameLabel(set))
+                && isOfStack(set)
                 && administration.isMember(set);
-    }
-
-    private static String nameLabel(Workload set) {
-        return Nodes.text(set.document().root(), "metadata", "labels", Labels.NAME);
     }
 
     private boolean isReplaceable(Workload set) {
@@ -583,11 +578,9 @@ public final class SystemSpec implements ServerFacts {
 
     /** Third-party manifests, custom stacks and overlays that add a name suffix have other names, or no such Service. */
     private List<String> clientServicesOf(Workload set) {
-        String system = set.selector().getOrDefault(Labels.NAME, "");
+
         String group = set.serviceName().replaceFirst("-headless$", "");
-        return isOfStack(set, system) && !group.equals(set.serviceName())
-                ? clientServices.apply(set, group)
-                : List.of();
+        return isOfStack(set) && !group.equals(set.serviceName()) ? clientServices.apply(set, group) : List.of();
     }
 
     private List<HealthCheck> allHealthChecks(Workload set, String pod) {
@@ -619,6 +612,26 @@ public final class SystemSpec implements ServerFacts {
                         || otherImages.matcher(image.lastSegment()).matches());
     }
 
+    /** Returns the container's image if it is one of this system's; otherwise null. An image that was renamed gets its recorded name. */
+    @Nullable
+    ImageReference imageOf(Workload workload, MapNode container) {
+        ImageReference image = Workload.image(container);
+        if (image == null || images.contains(image.lastSegment())) {
+            return image;
+        }
+        String recorded = workload.document().description().pods().image();
+        return images.contains(recorded) && image.equals(Workload.image(workload.mainContainer()))
+                ? new ImageReference(image.repository() + "/" + recorded, image.tag(), image.digest())
+                : null;
+    }
+
+    /** Whether the container reads the system's credentials. A stack's server or Job does, whatever its image is. */
+    private boolean readsCredentials(Workload workload, MapNode container) {
+        return imageOf(workload, container) != null
+                || ((isStackMember(workload) || (workload.isJob() && isOfStack(workload)))
+                        && workload.isMain(container));
+    }
+
     /** Excludes Bitnami's images, which have the same names but read different settings. */
     private boolean runsOfficial(MapNode container) {
         ImageReference image = Workload.image(container);
@@ -627,8 +640,10 @@ public final class SystemSpec implements ServerFacts {
 
     /** The StatefulSet's servers of this system, in any image. */
     public List<Server> servers(Workload set) {
-        List<Server> recognized = Server.in(List.of(set.document()), this::runs);
-        return recognized.isEmpty() && isStackMember(set) ? List.of(Server.first(set)) : recognized;
+        List<Server> recognized = Server.in(
+                List.of(set.document()),
+                each -> imageOf(set, each) != null && set.serverCandidates().contains(each));
+        return recognized.isEmpty() && isStackMember(set) ? List.of(Server.of(set)) : recognized;
     }
 
     /** For stacks and {@code lint}. */
@@ -687,7 +702,7 @@ public final class SystemSpec implements ServerFacts {
 
                     @Override
                     public boolean owns(Workload set) {
-                        return set.containers().stream().anyMatch(SystemSpec.this::runs) || isStackMember(set);
+                        return !officialName(set).isEmpty();
                     }
 
                     @Override
@@ -713,7 +728,7 @@ public final class SystemSpec implements ServerFacts {
 
                     @Override
                     public List<Credential> credentials(Workload workload, MapNode container) {
-                        return runs(container) ? credentials.apply(container) : List.of();
+                        return readsCredentials(workload, container) ? credentials.apply(container) : List.of();
                     }
 
                     @Override
@@ -784,8 +799,8 @@ public final class SystemSpec implements ServerFacts {
 
     /** Returns which of the {@link #images} the workload runs, or its custom image stands for; empty for none. */
     public String officialName(Workload workload) {
-        for (MapNode container : workload.containers()) {
-            ImageReference image = runs(container) ? Workload.image(container) : null;
+        for (MapNode container : workload.serverCandidates()) {
+            ImageReference image = imageOf(workload, container);
             if (image != null) {
                 return image.lastSegment();
             }
@@ -793,7 +808,9 @@ public final class SystemSpec implements ServerFacts {
         if (!isStackMember(workload)) {
             return "";
         }
-        return images.contains(nameLabel(workload)) ? nameLabel(workload) : images.get(0);
+        return images.contains(workload.document().system())
+                ? workload.document().system()
+                : images.get(0);
     }
 
     private static boolean isKnownStep(Version was, Version is) {
@@ -823,8 +840,8 @@ public final class SystemSpec implements ServerFacts {
     /** Null if the workload is not of this system, or has a vendor's image, whose tag may be another product's version. */
     @Nullable
     Product product(Workload workload) {
-        for (MapNode container : workload.containers()) {
-            ImageReference image = runs(container) ? Workload.image(container) : null;
+        for (MapNode container : workload.serverCandidates()) {
+            ImageReference image = imageOf(workload, container);
             if (image == null || titles.isEmpty()) {
                 continue;
             }
@@ -840,7 +857,7 @@ public final class SystemSpec implements ServerFacts {
             }
         }
         Version declared = isStackMember(workload) ? version(workload) : null;
-        String name = workload.podLabels().getOrDefault(Labels.NAME, "");
+        String name = workload.document().system();
         return declared == null
                 ? null
                 : titles.stream()

@@ -55,8 +55,10 @@ final class TreeScanner {
         // A reference to a Secret has its kind too, beside a name.
         boolean isSecret = text(map.get("kind")).equalsIgnoreCase("Secret") && map.get("name") == null;
         if (map.get("apiVersion") != null && map.get("metadata") instanceof MapNode metadata) {
-            isGenerated = metadata.get("labels") instanceof MapNode labels
-                    && text(labels.get("app.kubernetes.io/managed-by")).equals("statefulstack");
+            isGenerated = (metadata.get("labels") instanceof MapNode labels
+                            && text(labels.get("app.kubernetes.io/managed-by")).equals("statefulstack"))
+                    || (metadata.get("annotations") instanceof MapNode annotations
+                            && annotations.get("statefulstack.dev/description") != null);
         }
         for (MapNode.Entry entry : map.entries()) {
             String key = entry.key().text();

@@ -5,6 +5,7 @@ import static dev.statefulstack.internal.ops.apply.FakeCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
@@ -112,7 +113,7 @@ class ActionRunnerTest {
                 "--verify",
                 ok("Reassignment of partition a-0 is still in progress."),
                 ok("There is no active reassignment of partition a-0, but replica set is 3,1 rather than 0,1."));
-        UnaryOperator<String> thirdParty = yaml -> yaml.replace("managed-by: statefulstack", "managed-by: us");
+        UnaryOperator<String> thirdParty = yaml -> Golden.asThirdParty(yaml, "us");
         assertThatThrownBy(() -> run(
                         thirdParty.apply(KAFKA.moreBrokers(2).yaml()),
                         thirdParty.apply(KAFKA.moreBrokers(1).yaml()),

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.etcd.EtcdStack;
@@ -96,7 +97,7 @@ class ScheduleTest {
 
     @Test
     void aReassignmentResumesWhereItsTemporaryFilesAreWritten() {
-        UnaryOperator<String> thirdParty = yaml -> yaml.replace("managed-by: statefulstack", "managed-by: us");
+        UnaryOperator<String> thirdParty = yaml -> Golden.asThirdParty(yaml, "us");
         Plans plan = Plans.between(
                 thirdParty.apply(KAFKA.yaml()),
                 thirdParty.apply(KAFKA.moreBrokers(1).yaml()));

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -70,7 +71,7 @@ class ClientServicesTest {
         String yaml = StatefulStack.etcd("db").namespace("shop").yaml();
         assertThat(missing(withoutServices(Snapshot.ofText("kubectl", yaml).documents()), "services"))
                 .isEmpty();
-        String chart = yaml.replace("managed-by: statefulstack", "managed-by: Helm");
+        String chart = Golden.asThirdParty(yaml, "Helm");
         assertThat(missing(withoutServices(Snapshot.ofText("kubectl", chart).documents())))
                 .isEmpty();
     }

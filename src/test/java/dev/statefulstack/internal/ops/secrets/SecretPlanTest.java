@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.ExternalAccess;
+import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.StackBase;
 import java.net.InetAddress;
@@ -71,6 +72,39 @@ class SecretPlanTest {
 
     private X509Certificate certificate(String secret) {
         return Pem.certificates(secrets.get(secret).text("tls.crt")).get(0);
+    }
+
+    @Test
+    void aCertificateForAnotherDomainIsReportedAndRenewed() {
+        PostgreSqlStack db = StatefulStack.postgresql("db").namespace("shop").secure();
+        String annotated = db.annotation("example.com/runbook", "https://wiki.svc.example.com/db")
+                .yaml();
+        create(db.clusterDomain("example.com").yaml());
+        String ca = secrets.get("shop/db-tls").text("ca.crt");
+
+        assertThat(plan(annotated, 0).in(State.RENEW))
+                .hasSize(2)
+                .allSatisfy(status -> assertThat(status.toString())
+                        .contains("lacks", "*.db-headless.shop.svc.cluster.local", "secrets --renew"));
+        plan(annotated, 0).renew(messages::add);
+
+        assertThat(plan(annotated, 0).in(State.RENEW)).isEmpty();
+        assertThat(Pem.names(certificate("shop/db-tls"))).contains("db.shop.svc.cluster.local");
+        assertThat(secrets.get("shop/db-tls").text("ca.crt")).isEqualTo(ca);
+    }
+
+    @Test
+    void aForeignCertificateWithWrongNamesGetsAWarning() {
+        create(DB);
+        DatedSecrets.foreign(List.of("db.shop.svc.example.com"), 0)
+                .forEach((key, value) ->
+                        secrets.compute("shop/db-tls", (name, secret) -> secret.with(key, Secret.decode(value))));
+
+        assertThat(plan(DB, 0).in(State.EXISTS).toString())
+                .contains(
+                        "warning: the certificate lacks",
+                        "db.shop.svc.cluster.local",
+                        "fix: renew it where it was issued");
     }
 
     /** The stacks know their needs from their options; the command sees only manifests. */

@@ -128,7 +128,7 @@ class HealthChecksTest {
             }
             String manifests = Files.readString(file);
             List<Workload> sets = new ArrayList<>(sets(manifests));
-            sets.addAll(sets(manifests.replace("managed-by: statefulstack", "managed-by: Helm")));
+            sets.addAll(sets(Golden.asThirdParty(manifests, "Helm")));
             for (Workload set : sets) {
                 for (String pod : set.pods()) {
                     for (HealthCheck check : checks(set, pod)) {

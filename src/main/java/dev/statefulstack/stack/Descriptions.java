@@ -1,0 +1,95 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.internal.model.manifest.BackupLocation;
+import dev.statefulstack.internal.model.manifest.Description;
+import dev.statefulstack.internal.model.resources.Images;
+import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.BackupSettings;
+import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Task;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each generated object its {@link Description}. It finds the roles before the user's edits, and writes after them. */
+final class Descriptions {
+    /** The parts of a workload. An edit may rename them, or put others before them. */
+    private record Parts(Container main, String image, String volume, boolean usesBackups) {}
+
+    private final Plan plan;
+    private final @Nullable BackupLocation backup;
+    private final IdentityHashMap<HasMetadata, Parts> workloads = new IdentityHashMap<>();
+
+    /** Takes unedited objects, in which the server's container and the data volume come first. */
+    Descriptions(Settings settings, Plan plan, List<HasMetadata> resources) {
+        this.plan = plan;
+        BackupSettings backups = settings.backup();
+        // An environment's store also reaches the systems that take no backups.
+        backup = backups == null || plan.parts().tasks().stream().noneMatch(Task::isBackup)
+                ? null
+                : BackupLocation.of(backups.store(), plan.target().namespace(), settings.name());
+        for (HasMetadata resource : resources) {
+            PodTemplateSpec template = Images.template(resource);
+            if (template != null) {
+                Container main = template.getSpec().getContainers().get(0);
+                ImageReference image = ImageReference.parse(main.getImage());
+                String volume = dataVolume(resource);
+                workloads.put(
+                        resource,
+                        new Parts(
+                                main,
+                                image == null ? "" : image.lastSegment(),
+                                volume,
+                                !volume.isEmpty() || main.getCommand().contains(BackupPaths.SCRIPT)));
+            }
+        }
+    }
+
+    private static String dataVolume(HasMetadata resource) {
+        return resource instanceof StatefulSet set
+                        && !set.getSpec().getVolumeClaimTemplates().isEmpty()
+                ? set.getSpec().getVolumeClaimTemplates().get(0).getMetadata().getName()
+                : "";
+    }
+
+    void addTo(HasMetadata resource) {
+        ObjectMeta metadata = resource.getMetadata();
+        if (metadata == null) {
+            return;
+        }
+        Parts parts = workloads.get(resource);
+        boolean isInDns = resource instanceof StatefulSet || resource instanceof Service;
+        Description description = new Description(
+                plan.labels().instance(),
+                plan.labels().system(),
+                Objects.requireNonNullElse(
+                        metadata.getNamespace(), plan.target().namespace()),
+                isInDns ? Objects.requireNonNullElse(metadata.getName(), "") : "",
+                parts == null ? Description.PodFacts.NONE : facts(parts),
+                parts != null && parts.usesBackups() ? backup : null);
+        Map<String, String> annotations =
+                new LinkedHashMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Collections.emptyMap()));
+        annotations.put(Labels.DESCRIPTION, description.text());
+        metadata.setAnnotations(annotations);
+    }
+
+    private Description.PodFacts facts(Parts parts) {
+        return new Description.PodFacts(
+                plan.target().clusterDomain(),
+                Objects.requireNonNullElse(parts.main().getName(), ""),
+                parts.image(),
+                parts.volume());
+    }
+}
