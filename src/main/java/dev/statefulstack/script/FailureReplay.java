@@ -1,12 +1,10 @@
 package dev.statefulstack.script;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Replays a failure of a cached run without executing anything. It throws the exception at the same call, so that jshell
  * can map it to the script's lines.
  */
-final class FailureReplay extends Execution {
+final class FailureReplay extends DryRun {
     private final Throwable failure;
     private int callsBefore;
 
@@ -15,15 +13,6 @@ final class FailureReplay extends Execution {
         this.callsBefore = callsBefore;
         this.failure = failure;
     }
-
-    @Override
-    @Nullable
-    String refused() {
-        return null;
-    }
-
-    @Override
-    public void load(ClassBytecodes[] made) {}
 
     @Override
     public String invoke(String className, String method) throws RunException {

@@ -58,7 +58,34 @@ final class Session implements Evaluation, AutoCloseable {
     /** Runs the imports of the startup file, then the script. */
     @Override
     public void run() throws Problem {
-        startUp();
+        run(chooseImports());
+    }
+
+    /** Returns the first choice with which the script compiles, or else the one with which its first error comes last. */
+    private List<String> chooseImports() {
+        List<List<String>> choices = StartupImports.choices(script.text());
+        List<String> best = choices.get(0);
+        if (choices.size() == 1) {
+            return best;
+        }
+        int furthest = 0;
+        for (List<String> imports : choices) {
+            Session trial = new Session(script, warning -> {}, new DryRun(), new Recording());
+            try (trial) {
+                trial.run(imports);
+                return imports;
+            } catch (Problem e) {
+                if (trial.running > furthest) {
+                    furthest = trial.running;
+                    best = imports;
+                }
+            }
+        }
+        return best;
+    }
+
+    private void run(List<String> imports) throws Problem {
+        startUp(imports);
         String text = script.text();
         int start = script.skipBlank(0);
         while (start < text.length()) {
@@ -98,8 +125,8 @@ final class Session implements Evaluation, AutoCloseable {
         }
     }
 
-    private void startUp() throws Problem {
-        for (String line : StartupImports.of(script.text())) {
+    private void startUp(List<String> imports) throws Problem {
+        for (String line : imports) {
             if (jshell.eval(line).get(0).status() != Snippet.Status.VALID) {
                 throw Problem.wrong("scripts cannot start, because the compiler rejects " + line
                         + "\n  the class path for scripts is " + ClassPath.ofThisLibrary()

@@ -5,12 +5,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Selects the imports of the startup file that a script needs.
@@ -21,48 +21,72 @@ import java.util.regex.Pattern;
 final class StartupImports {
     private static final String STARTUP = "/dev/statefulstack/statefulstack.jsh";
 
-    private static final Pattern WORD = Pattern.compile("[A-Za-z_$][A-Za-z0-9_$]*");
+    static final List<Import> ALL = ScriptNames.in(startupFile()).imports();
 
-    private static final Pattern IMPORT = Pattern.compile("import (?:static )?([\\w.]+)\\.(\\w+|\\*);");
+    private final ScriptNames script;
 
-    private StartupImports() {}
+    /** The types in the script that each automatic import provides. */
+    private final Map<Import, List<Class<?>>> provided = new LinkedHashMap<>();
 
-    /** Returns the needed import lines. */
-    static List<String> of(String script) {
-        Set<String> words = new TreeSet<>();
-        Matcher word = WORD.matcher(script);
-        while (word.find()) {
-            words.add(word.group());
-        }
-        List<String> needed = new ArrayList<>();
-        for (String line : startupFile().lines().toList()) {
-            Matcher found = IMPORT.matcher(line);
-            if (found.matches() && isNeeded(found.group(1), found.group(2), words)) {
-                needed.add(line);
-            }
-        }
-        return needed;
+    private StartupImports(ScriptNames script) {
+        this.script = script;
+        List<String> names = script.used().stream()
+                .filter(name -> Character.isUpperCase(name.charAt(0)))
+                .toList();
+        ALL.forEach(line -> provided.put(
+                line,
+                names.stream()
+                        .<Class<?>>flatMap(name -> line.type(name).stream())
+                        .toList()));
     }
 
-    private static boolean isNeeded(String from, String name, Set<String> words) {
-        if (!name.equals("*")) {
-            return words.contains(name);
-        }
-        for (String word : words) {
-            if (Character.isUpperCase(word.charAt(0)) && isClass(from + "." + word)) {
-                return true;
-            }
-        }
-        return false;
+    /**
+     * Returns the lists of import lines to try, in order. There is only one, unless the script takes a name of ours.
+     *
+     * <p>The first leaves the script all its names. The others keep scripts working that rely on ours: in spite of a wildcard import, such
+     * as of fabric8's {@code Probe}, or before they define the name themselves.
+     */
+    static List<List<String>> choices(String script) {
+        StartupImports imports = new StartupImports(ScriptNames.in(script));
+        return Stream.of(
+                        imports.without(type -> imports.isDefined(type) || imports.isHiddenByWildcard(type)),
+                        imports.without(imports::isDefined),
+                        imports.without(type -> false))
+                .distinct()
+                .toList();
     }
 
-    private static boolean isClass(String name) {
-        try {
-            Class.forName(name, false, StartupImports.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false;
-        }
+    private boolean isDefined(Class<?> type) {
+        String name = type.getSimpleName();
+        return script.declared().contains(name)
+                || script.imports().stream()
+                        .anyMatch(own -> own.name().equals(name) && !own.from().equals(type.getPackageName()));
+    }
+
+    private boolean isHiddenByWildcard(Class<?> type) {
+        return script.imports().stream()
+                .filter(Import::isWildcard)
+                .flatMap(own -> own.type(type.getSimpleName()).stream())
+                .anyMatch(other -> other != type);
+    }
+
+    /** Returns the needed lines. A wildcard that has a hidden type becomes one line for each of its other types. */
+    private List<String> without(Predicate<Class<?>> isHidden) {
+        List<String> lines = new ArrayList<>();
+        provided.forEach((line, types) -> {
+            if (types.stream().anyMatch(isHidden)) {
+                types.stream()
+                        .filter(type -> !isHidden.test(type) && !hasOwnLine(type.getSimpleName()))
+                        .forEach(type -> lines.add("import " + type.getName() + ";"));
+            } else if (!types.isEmpty() || script.used().contains(line.name())) {
+                lines.add(line.toString());
+            }
+        });
+        return lines;
+    }
+
+    private static boolean hasOwnLine(String name) {
+        return ALL.stream().anyMatch(line -> line.name().equals(name));
     }
 
     private static String startupFile() {

@@ -19,21 +19,34 @@ import org.junit.jupiter.api.Test;
 
 /** Which imports a script gets; that scripts work with them is what the other tests of scripts show. */
 class StartupImportsTest {
+    /** A second choice would cost another compilation. */
+    private static List<String> imports(String script) {
+        List<List<String>> choices = StartupImports.choices(script);
+        assertThat(choices).hasSize(1);
+        return choices.get(0);
+    }
+
+    @Test
+    void repeatingAnImportIsNoConflict() {
+        assertThat(imports("import java.util.*; import java.util.List; List<String> names;"))
+                .containsExactly("import java.util.*;");
+    }
+
     @Test
     void aScriptOfOneStackGetsTwo() {
-        assertThat(StartupImports.of("emit(StatefulStack.kafka(\"kafka\").namespace(\"production\"));"))
+        assertThat(imports("emit(StatefulStack.kafka(\"kafka\").namespace(\"production\"));"))
                 .containsExactly("import dev.statefulstack.*;", "import static dev.statefulstack.script.Scripts.emit;");
     }
 
     @Test
     void aTypeBringsEachPackageThatHasOneOfItsName() {
-        assertThat(StartupImports.of("List<StatefulSet> sets;"))
+        assertThat(imports("List<StatefulSet> sets;"))
                 .containsExactly("import java.util.*;", "import io.fabric8.kubernetes.api.model.apps.*;");
     }
 
     @Test
     void aSingleTypeImportWinsOverAWildcardImport() {
-        assertThat(StartupImports.of("Probe.http(\"app\", \"/\")"))
+        assertThat(imports("Probe.http(\"app\", \"/\")"))
                 .containsExactly("import dev.statefulstack.plan.Probe;", "import io.fabric8.kubernetes.api.model.*;");
     }
 
@@ -67,7 +80,7 @@ class StartupImportsTest {
     }
 
     private static void assertImported(Class<?> type) {
-        assertThat(StartupImports.of(type.getSimpleName()))
+        assertThat(imports(type.getSimpleName()))
                 .as("the imports in src/main/build/statefulstack.jsh")
                 .containsAnyOf("import " + type.getName() + ";", "import " + type.getPackageName() + ".*;");
     }
@@ -82,6 +95,6 @@ class StartupImportsTest {
                 + " emit Pod StatefulSet CronJob NetworkPolicy PodDisruptionBudget";
         String stacks = PublicOptions.types().stream().map(Class::getSimpleName).collect(Collectors.joining(" "));
 
-        assertThat(StartupImports.of(everything + " " + stacks)).isEqualTo(lines);
+        assertThat(imports(everything + " " + stacks)).isEqualTo(lines);
     }
 }
