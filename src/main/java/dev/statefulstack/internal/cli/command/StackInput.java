@@ -11,6 +11,7 @@ import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.script.Problem;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +42,9 @@ final class StackInput {
      * What was found.
      *
      * @param absent the stacks of the manifests that the cluster lacks
+     * @param declared the others, by the {@link LiveStack#id} of the running ones
      */
-    record Found(Cluster cluster, List<LiveStack> stacks, List<LiveStack> absent) {}
+    record Found(Cluster cluster, List<LiveStack> stacks, List<LiveStack> absent, Map<String, LiveStack> declared) {}
 
     /** One running stack. */
     record Named(Cluster cluster, LiveStack stack) {}
@@ -94,7 +96,8 @@ final class StackInput {
         if (!input.isGiven()) {
             Cluster cluster = input.clusterWithoutManifests(err);
             List<LiveStack> live = lookup.read(cluster.kube(), chosen, systems);
-            return new Found(cluster, select(live, isByName, LiveStacks.describe(chosen)), List.of());
+            return new Found(
+                    cluster, select(live, isByName, LiveStacks.describe(chosen)), List.of(), Collections.emptyMap());
         }
         List<LiveStack> declared = LiveStacks.in(input.manifests(err).documents(), systems).stream()
                 .filter(stack -> chosen.isEmpty()
@@ -103,7 +106,7 @@ final class StackInput {
                 .toList();
         List<LiveStack> wanted =
                 select(declared, isByName, "the manifests" + (chosen.isEmpty() ? "" : " for " + chosen));
-        Found found = new Found(input.clusterToChange(err), new ArrayList<>(), new ArrayList<>());
+        Found found = new Found(input.clusterToChange(err), new ArrayList<>(), new ArrayList<>(), new HashMap<>());
         Map<String, List<LiveStack>> byNamespace = new HashMap<>();
         for (LiveStack stack : wanted) {
             byNamespace
@@ -114,7 +117,12 @@ final class StackInput {
                     .filter(live ->
                             live.name().equals(stack.name()) && live.system().equals(stack.system()))
                     .findFirst()
-                    .ifPresentOrElse(found.stacks()::add, () -> found.absent().add(stack));
+                    .ifPresentOrElse(
+                            live -> {
+                                found.stacks().add(live);
+                                found.declared().put(live.id(), stack);
+                            },
+                            () -> found.absent().add(stack));
         }
         return found;
     }

@@ -52,12 +52,13 @@ final class StatusCommand implements Callable<Integer> {
             Duration limit = timeout.duration();
             StackInput.Found found = input.allWithoutPods(commands.err);
             Status status = Status.read(
-                    found.cluster().kube(),
-                    found.stacks(),
-                    found.absent(),
-                    new Status.Knowledge(Systems.diagnostics(), Systems.changes()),
-                    limit,
-                    Instant.now());
+                            found.cluster().kube(),
+                            found.stacks(),
+                            found.absent(),
+                            new Status.Knowledge(Systems.diagnostics(), Systems.changes()),
+                            limit,
+                            Instant.now())
+                    .comparedWith(found.declared());
             if (input.hasName()) {
                 status = status.withConsumers(found.cluster().kube(), limit);
             }

@@ -9,6 +9,7 @@ import dev.statefulstack.plan.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What {@code status} has found out about one stack.
@@ -30,7 +31,8 @@ record StackStatus(
         List<String> problems,
         List<String> unseen,
         Drift drift,
-        Consumers consumers) {
+        Consumers consumers,
+        Scale scale) {
     static final String NO_LEADER = "none";
     static final Instant NEVER = Instant.EPOCH;
 
@@ -50,24 +52,58 @@ record StackStatus(
                 problems.isEmpty() ? List.of("it is in the manifests, but not in the cluster") : problems,
                 List.of(),
                 Drift.NONE,
-                Consumers.NONE);
+                Consumers.NONE,
+                Scale.NOT_COMPARED);
     }
 
     StackStatus with(Consumers read) {
         return new StackStatus(
-                stack, isAbsent, leader, members, backup, restoreTest, certificate, problems, unseen, drift, read);
+                stack,
+                isAbsent,
+                leader,
+                members,
+                backup,
+                restoreTest,
+                certificate,
+                problems,
+                unseen,
+                drift,
+                read,
+                scale);
+    }
+
+    StackStatus with(Scale compared) {
+        return new StackStatus(
+                stack,
+                isAbsent,
+                leader,
+                members,
+                backup,
+                restoreTest,
+                certificate,
+                problems,
+                unseen,
+                drift,
+                consumers,
+                compared);
+    }
+
+    /** Returns the problems, after the differences from the manifests that may explain them. */
+    List<String> allProblems() {
+        return Stream.concat(scale.problems().stream(), problems.stream()).toList();
     }
 
     /** Returns risks that do not make the stack unhealthy. */
     List<String> warnings() {
-        return SharedNodes.warnings(stack);
+        return Stream.concat(scale.warnings().stream(), SharedNodes.warnings(stack).stream())
+                .toList();
     }
 
     boolean isWell() {
-        return needsNoDiagnosis() && !drift.hasErrors();
+        return needsNoDiagnosis() && !drift.hasErrors() && scale.problems().isEmpty();
     }
 
-    /** Drift comes with its own fix. */
+    /** Drift and a wrong scale come with their own fixes. */
     boolean needsNoDiagnosis() {
         return problems.isEmpty() && unseen.isEmpty();
     }
@@ -77,7 +113,7 @@ record StackStatus(
             return "absent";
         }
         if (!isWell()) {
-            return problems.isEmpty() && !drift.hasErrors() ? Value.UNKNOWN : "unhealthy";
+            return allProblems().isEmpty() && !drift.hasErrors() ? Value.UNKNOWN : "unhealthy";
         }
         return stack.isStopped() ? "stopped" : "healthy";
     }

@@ -83,6 +83,21 @@ public final class Status {
                 now);
     }
 
+    /**
+     * Returns a copy that also reports the workloads whose replicas are not as declared.
+     *
+     * @param declared the stacks of the manifests, by the {@link LiveStack#id} of the running ones
+     */
+    public Status comparedWith(Map<String, LiveStack> declared) {
+        List<StackStatus> compared = new ArrayList<>();
+        for (StackStatus each : stacks) {
+            LiveStack wanted =
+                    each.isAbsent() ? null : declared.get(each.stack().id());
+            compared.add(wanted == null ? each : each.with(Scale.of(each.stack(), wanted)));
+        }
+        return new Status(compared, now);
+    }
+
     /** Whether every stack is healthy or stopped, and everything could be read. */
     public boolean isWell() {
         return stacks.stream().allMatch(StackStatus::isWell);
@@ -212,7 +227,8 @@ public final class Status {
                     masked(findings.problems),
                     masked(findings.unseen),
                     drifts.getOrDefault(stack.namespace(), Drift.NONE).of(stack),
-                    Consumers.NONE);
+                    Consumers.NONE,
+                    Scale.NOT_COMPARED);
         }
 
         StackStatus absent(LiveStack stack) {

@@ -55,7 +55,7 @@ final class StatusJson {
                 "members",
                 each.members().stream().map(StatusJson::member).toList(),
                 "problems",
-                each.problems().stream()
+                each.allProblems().stream()
                         .map(line -> KubectlText.inContext(context, line))
                         .toList(),
                 "unknown",

@@ -46,15 +46,18 @@ final class StatusText {
                         .map(line -> Printable.line(name.apply(each) + ": warning: " + line) + "\n"))
                 .collect(Collectors.joining());
         text.append(warnings.isEmpty() ? "" : "\n" + warnings);
-        List<StackStatus> unwell =
-                stacks.stream().filter(each -> !each.needsNoDiagnosis()).toList();
+        List<StackStatus> unwell = stacks.stream()
+                .filter(each -> !each.allProblems().isEmpty() || !each.unseen().isEmpty())
+                .toList();
         text.append(unwell.isEmpty() ? "" : "\n");
         for (StackStatus each : unwell) {
-            each.problems().forEach(line -> text.append(Printable.line(name.apply(each) + ": " + line) + "\n"));
+            each.allProblems().forEach(line -> text.append(Printable.line(name.apply(each) + ": " + line) + "\n"));
             each.unseen().forEach(line -> text.append(Printable.line(name.apply(each) + ": unknown: " + line) + "\n"));
         }
         unwell.stream()
-                .filter(each -> !each.isAbsent() && !each.stack().sets().isEmpty())
+                .filter(each -> !each.needsNoDiagnosis()
+                        && !each.isAbsent()
+                        && !each.stack().sets().isEmpty())
                 .map(each -> each.stack().namespace())
                 .distinct()
                 .forEach(namespace -> text.append("next: "

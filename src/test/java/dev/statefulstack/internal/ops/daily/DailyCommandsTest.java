@@ -61,20 +61,25 @@ class DailyCommandsTest {
     }
 
     @Test
-    void manifestsSelectTheNamespaceAndShowWhatIsAbsent() throws Exception {
+    void manifestsSelectTheNamespaceAndShowWhatIsAbsentOrScaledDown() throws Exception {
         Files.writeString(
                 folder.resolve("etcd.yaml"),
                 StatefulStack.etcd("etcd").namespace("shop").yaml());
 
         assertThat(type("""
                 statefulstack status etcd.yaml; echo "exits with $?"
+                sed 's/^  replicas: 3/  replicas: 0/' live.yaml > stopped.yaml
                 echo 'type -t kafka-acls.sh' | statefulstack shell kafka live.yaml
+                mv live.yaml kafka.yaml; mv stopped.yaml live.yaml
+                statefulstack status kafka.yaml; echo "exits with $?"
                 statefulstack status; echo "exits with $?"
                 """).out())
                 .containsSubsequence(
                         "absent",
                         "etcd: it is in the manifests, but not in the cluster\nexits with 1\n",
                         "function\n",
+                        "kafka: statefulset/kafka has 0 replicas, but the manifests declare 3",
+                        "exits with 1",
                         "status: there is no stack in the namespace of the kubectl context",
                         "exits with 2");
     }
