@@ -61,7 +61,7 @@ public final class Walkthrough {
     }
 
     /** Puts the compiled classes into a new Maven repository. The build's own jar may not exist yet. */
-    private static Path install(Path repository) throws IOException {
+    static Path install(Path repository) throws IOException {
         String version = Files.readString(Path.of("pom.xml")).replaceFirst("(?s).*?<version>([^<]+)<.*", "$1");
         Path folder = Files.createDirectories(repository.resolve("dev/statefulstack/statefulstack/" + version));
         Path artifact = folder.resolve("statefulstack-" + version);
