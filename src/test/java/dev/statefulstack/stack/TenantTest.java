@@ -67,6 +67,39 @@ class TenantTest {
                         quota("persistentvolumeclaims: 3"),
                         "quota-without-headroom: .*db-restore-test needs 1 more.* to 5,.*"),
                 arguments(quota("requests.storage: 40Gi"), ""),
+                // The first backup, four backups and a failed test stay. Each of the three, and a command, can start
+                // another Job.
+                arguments(quota("count/jobs.batch: 1"), "quota-exceeded: the manifests use 6 of .* to 10,.*"),
+                arguments(quota("count/jobs.batch: 6"), "quota-without-headroom: .*A new run of .* to 10,.*"),
+                arguments(quota("count/jobs.batch: 10"), ""),
+                // Three members, those ten Jobs, and two retries in each of five backups.
+                arguments(
+                        quota("pods: 7, count/pods: 7"),
+                        "quota-exceeded: the manifests use 9 of count/pods.* to 23,.*"),
+                arguments(quota("count/pods: 23"), ""),
+                // Three in the manifests, four of Patroni, and the namespace's CA bundle.
+                arguments(quota("configmaps: 2"), "quota-exceeded: the manifests use 8 of .*; \\D*"),
+                arguments(quota("count/configmaps: 8"), "quota-without-headroom: .*records of apply need 1 more; \\D*"),
+                arguments(quota("secrets: 1"), "quota-exceeded: the manifests use 2 of secrets.*; \\D*"),
+                arguments(quota("count/secrets: 2"), "quota-without-headroom: .*records of apply.*"),
+                arguments(quota("request.memory: 1Gi"), "quota-key-unknown: .*; write requests.memory"),
+                arguments(quota("requests/cpu: 1"), "quota-key-unknown: .*; write requests.cpu"),
+                arguments(
+                        quota("Pods: 1").replace("{hard", "{scopes: [BestEffort], hard"),
+                        "quota-key-unknown: .*; write pods"),
+                arguments(quota("count/jobs: 1"), "quota-key-unknown: .*; write count/jobs.batch"),
+                arguments(
+                        quota("count/ingress.networking.k8s.io: 1"),
+                        "quota-key-unknown: .*; write count/ingresses.networking.k8s.io"),
+                arguments(
+                        quota("ssd.storageclass.storage.k8s.io/request.storage: 1"),
+                        "quota-key-unknown: .*; write ssd.*/requests.storage"),
+                arguments(quota("disk: 1"), "quota-key-unknown: .*; use a key such as .*"),
+                arguments(
+                        quota(
+                                "hugepages-2Mi: 0, requests.nvidia.com/gpu: 0, count/widgets.example.com: 0, count/endpoints: 9,"
+                                        + " count/networkpolicies.networking.k8s.io: 9, ssd.storageclass.storage.k8s.io/requests.storage: 0"),
+                        ""),
                 arguments(
                         range("Container, default: {cpu: 50m}"),
                         "limit-range-violated: .*the request 0.1 and the limit 0.05;.*"),
@@ -101,6 +134,15 @@ class TenantTest {
     @MethodSource("objects")
     void aStackIsCheckedAgainstTheRulesOfItsNamespace(String objects, String expected) {
         assertThat(warnings(DB, objects)).matches(expected);
+    }
+
+    @Test
+    void theFixNamesEveryKeyThatIsTooLow() {
+        assertThat(warnings(DB, quota("count/jobs.batch: 1, pods: 1, secrets: 1, services: 9"))
+                        .lines())
+                .isNotEmpty()
+                .allMatch(
+                        line -> line.matches(".*raise count/jobs.batch to 10, pods to 7, .* the limit on secrets: .*"));
     }
 
     @Test

@@ -49,6 +49,7 @@ public final class GeneralChecks {
                 new DataPlaces(),
                 new PolicyCheck(),
                 new EgressCheck(),
+                new QuotaKeys(),
                 new Quotas(),
                 new LimitRanges(),
                 new MonitorCheck(),

@@ -51,6 +51,11 @@ final class Kinds implements ManifestCheck {
         private Known() {}
     }
 
+    /** Returns the built-in kinds of each API group. */
+    static Map<String, List<String>> byGroup() {
+        return Known.KINDS;
+    }
+
     @Override
     public void check(Inventory all) {
         all.documents().forEach(Kinds::check);

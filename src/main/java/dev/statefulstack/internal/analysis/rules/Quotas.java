@@ -13,7 +13,12 @@ import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 
 /** Compares each ResourceQuota without scopes with the manifests of its namespace. */
 final class Quotas implements ManifestCheck {
@@ -26,8 +31,13 @@ final class Quotas implements ManifestCheck {
             Rule.warning("quota-exceeded", "the API server rejects the pods and objects beyond the quota", SOURCE);
     private static final Rule HEADROOM = Rule.warning(
             "quota-without-headroom",
-            "the servers start, but a backup, a restore test or a rollout waits for a pod that is never admitted",
+            "the servers start, but a backup, a restore test or a rollout waits for a pod or an object that is never admitted",
             SOURCE);
+
+    /** The manifests show only some of these objects, so no figure is advised. */
+    private static final List<String> PARTLY_KNOWN = List.of("configmaps", "secrets");
+
+    private record Shortage(Rule rule, String what) {}
 
     @Override
     public void check(Inventory all) {
@@ -35,11 +45,15 @@ final class Quotas implements ManifestCheck {
             if (quota.kind().equals("ResourceQuota") && !QuotaUsage.isScoped(quota)) {
                 List<Document> documents = all.documentsIn(quota.namespace());
                 QuotaNeeds needs = QuotaNeeds.of(documents);
+                Map<String, Shortage> shortages = new LinkedHashMap<>();
                 Nodes.strings(quota.root(), "spec", "hard").forEach((key, hard) -> {
                     if (checkContainers(quota, QuotaUsage.key(key), documents)) {
-                        checkAmount(quota, key, hard, needs);
+                        shortage(key, hard, needs).ifPresent(found -> shortages.put(key, found));
                     }
                 });
+                // lint merges the findings of one place, and prints only the first fix.
+                String fix = fix(shortages.keySet(), needs);
+                shortages.values().forEach(each -> quota.report(each.rule(), "spec.hard", each.what(), fix));
             }
         }
     }
@@ -63,28 +77,56 @@ final class Quotas implements ManifestCheck {
         return rejected.isEmpty();
     }
 
-    private static void checkAmount(Document quota, String key, String hard, QuotaNeeds needs) {
+    private static Optional<Shortage> shortage(String key, String hard, QuotaNeeds needs) {
         BigDecimal allowed = Quantities.parse(hard);
         if (allowed == null || allowed.signum() < 0) {
-            return;
+            return Optional.empty();
         }
         BigDecimal free = allowed.subtract(needs.steady().get(key));
-        String usage = "the manifests use " + QuotaUsage.text(needs.steady().get(key)) + " of " + key
+        String usage = "the manifests use " + QuotaUsage.text(needs.steady().get(key)) + " of " + key + included(key)
                 + ", and the quota allows " + hard;
-        String fix = "use less, or raise the quota to "
-                + QuotaUsage.text(needs.peak().get(key)) + ", which includes Jobs and rollouts";
         if (free.signum() < 0) {
-            quota.report(EXCEEDED, "spec.hard", usage, fix);
-            return;
+            return Optional.of(new Shortage(EXCEEDED, usage));
         }
-        needs.temporary().entrySet().stream()
+        BigDecimal records = needs.records().get(key);
+        if (records.compareTo(free) > 0) {
+            return Optional.of(
+                    new Shortage(HEADROOM, usage + ". The operation records of apply need " + records + " more"));
+        }
+        return needs.temporary().entrySet().stream()
                 .filter(each -> each.getValue().get(key).compareTo(free) > 0)
                 .max(Comparator.comparing(each -> each.getValue().get(key)))
-                .ifPresent(each -> quota.report(
+                .map(each -> new Shortage(
                         HEADROOM,
-                        "spec.hard",
-                        usage + ". A new pod of " + each.getKey() + " needs "
-                                + QuotaUsage.text(each.getValue().get(key)) + " more",
-                        fix));
+                        usage + ". A new " + (key.equals("count/jobs.batch") ? "run" : "pod") + " of " + each.getKey()
+                                + " needs " + QuotaUsage.text(each.getValue().get(key)) + " more"));
+    }
+
+    /** Explains a count that is higher than the number of objects in the manifests. */
+    private static String included(String key) {
+        return switch (QuotaUsage.key(key)) {
+            case "count/jobs.batch", "count/pods" -> " with finished Jobs and the CronJobs' history";
+            case "configmaps" -> " with kube-root-ca.crt and those that pods and Roles name";
+            case "secrets" -> " with those that pods name";
+            default -> "";
+        };
+    }
+
+    private static String fix(Set<String> keys, QuotaNeeds needs) {
+        StringJoiner figures =
+                new StringJoiner(", ", "use less, or raise ", ", which includes Jobs and rollouts").setEmptyValue("");
+        StringJoiner others = new StringJoiner(
+                        " and ",
+                        "remove or raise the limit on ",
+                        ": operation records, CAs and former ConfigMaps need room too")
+                .setEmptyValue("");
+        for (String key : keys) {
+            if (PARTLY_KNOWN.contains(QuotaUsage.key(key))) {
+                others.add(key);
+            } else {
+                figures.add(key + " to " + QuotaUsage.text(needs.peak().get(key)));
+            }
+        }
+        return figures + (figures.length() > 0 && others.length() > 0 ? "; " : "") + others;
     }
 }

@@ -13,42 +13,53 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the manifests of one namespace need from its ResourceQuota. Pods of other kinds, such as DaemonSets, are not counted.
  *
- * @param steady the usage while no Job and no rollout runs
+ * @param steady the usage while no Job and no rollout runs, with the finished Jobs that stay
  * @param temporary what each Job, and the rollout of each Deployment, adds while it runs
- * @param reserve for the Job of a command, which is at most as large as the pod that it is made from, and for the volumes that failed Jobs keep
+ * @param records what the operation records of {@code apply} add
+ * @param reserve for the Job of a command, which is at most as large as the pod that it is made from, and for the volumes and pods that failed Jobs keep
  */
 @Internal
-public record QuotaNeeds(QuotaUsage steady, Map<Document, QuotaUsage> temporary, QuotaUsage reserve) {
+public record QuotaNeeds(
+        QuotaUsage steady, Map<Document, QuotaUsage> temporary, QuotaUsage records, QuotaUsage reserve) {
     public static QuotaNeeds of(List<Document> documents) {
         List<MapNode> defaults = QuotaUsage.defaultsIn(documents);
-        QuotaUsage steady = documents.stream().map(QuotaNeeds::ofObject).reduce(QuotaUsage.NONE, QuotaUsage::plus);
+        QuotaUsage steady = documents.stream()
+                .map(QuotaNeeds::ofObject)
+                .reduce(QuotaCounts.configuration(documents), QuotaUsage::plus);
         Map<Document, QuotaUsage> temporary = new LinkedHashMap<>();
         QuotaUsage largest = QuotaUsage.NONE;
-        QuotaUsage keptVolumes = QuotaUsage.NONE;
+        QuotaUsage ofFailures = QuotaUsage.NONE;
         for (Workload workload : Workload.in(documents)) {
             QuotaUsage containers = QuotaUsage.ofPod(workload.template(), defaults);
             QuotaUsage volumes = QuotaUsage.ofClaims(workload.ephemeralClaims());
             QuotaUsage pod = containers.plus(volumes);
-            if (workload.isJob() || workload.isDeployment()) {
-                temporary.put(workload.document(), pod.times(workload.isJob() ? 1 : surge(workload)));
+            if (workload.isDeployment()) {
+                temporary.put(workload.document(), pod.times(surge(workload)));
             }
             if (workload.isJob()) {
-                keptVolumes = keptVolumes.plus(volumes);
+                QuotaUsage finished = QuotaCounts.finished(workload);
+                QuotaUsage run = pod.plus(QuotaCounts.JOB);
+                steady = steady.plus(finished);
+                temporary.put(workload.document(), QuotaCounts.runsAgain(workload) ? run : run.minus(finished));
+                ofFailures = ofFailures.plus(volumes).plus(QuotaCounts.retries(workload));
             } else if (workload.document().kind().matches("StatefulSet|Deployment|Pod")) {
                 steady = steady.plus(
                         pod.plus(QuotaUsage.ofClaims(workload.claimTemplates())).times(workload.replicas()));
             }
             largest = largest.max(containers);
         }
-        return new QuotaNeeds(steady, temporary, largest.plus(keptVolumes));
+        return new QuotaNeeds(
+                steady,
+                temporary,
+                QuotaCounts.records(documents),
+                largest.plus(QuotaCounts.JOB).plus(ofFailures));
     }
 
     private static QuotaUsage ofObject(Document document) {
         return switch (document.kind()) {
             case "PersistentVolumeClaim" -> QuotaUsage.ofClaim(document);
-            case "ConfigMap" -> QuotaUsage.one("configmaps");
             case "Service" -> ofService(document.root().get("spec"));
-            case "StatefulSet", "Deployment", "Job", "CronJob" ->
+            case "StatefulSet", "Deployment", "CronJob" ->
                 QuotaUsage.one("count/" + document.kind().toLowerCase(Locale.ROOT) + "s." + document.group());
             default -> QuotaUsage.NONE;
         };
@@ -82,6 +93,6 @@ public record QuotaNeeds(QuotaUsage steady, Map<Document, QuotaUsage> temporary,
 
     /** Returns a quota with which nothing waits, even if everything runs at once. */
     public QuotaUsage peak() {
-        return temporary.values().stream().reduce(steady.plus(reserve), QuotaUsage::plus);
+        return temporary.values().stream().reduce(steady.plus(records).plus(reserve), QuotaUsage::plus);
     }
 }

@@ -20,6 +20,9 @@ public record QuotaUsage(Map<String, BigDecimal> amounts) {
     public static final List<String> MANDATORY =
             List.of("requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
+    /** Unlike {@code pods}, this key also counts finished pods. */
+    static final String ALL_PODS = "count/pods";
+
     /** Whether the ResourceQuota counts only some pods. */
     public static boolean isScoped(Document quota) {
         return !Nodes.items(quota.root(), "spec", "scopes").isEmpty()
@@ -68,7 +71,7 @@ public record QuotaUsage(Map<String, BigDecimal> amounts) {
     public static String key(String key) {
         return switch (key) {
             case "cpu", "memory", "ephemeral-storage" -> "requests." + key;
-            case "count/pods", "count/services", "count/configmaps", "count/persistentvolumeclaims" ->
+            case "count/secrets", "count/services", "count/configmaps", "count/persistentvolumeclaims" ->
                 key.substring("count/".length());
             default -> key;
         };
@@ -93,7 +96,7 @@ public record QuotaUsage(Map<String, BigDecimal> amounts) {
 
     /** Returns the usage of a pod or a template. Sidecars run beside everything after them, and other init containers run in turn. */
     public static QuotaUsage ofPod(MapNode pod, List<MapNode> defaults) {
-        QuotaUsage running = one("pods");
+        QuotaUsage running = one("pods").plus(one(ALL_PODS));
         QuotaUsage peak = NONE;
         for (MapNode container : Nodes.maps(pod, "spec", "initContainers")) {
             QuotaUsage with = running.plus(ofContainer(container, defaults));
