@@ -11,7 +11,7 @@ record Advice(Script.Version version, Command command) {
 
     /** A flag that overrides a check is offered under a condition, which this user does not take for granted. */
     private static final Pattern FLAGS = Pattern.compile(
-            "(?:To run it,|When it is done,|that data is gone:) add (--(?:done|accept-risk) [\\w-]+|--[a-z-]+)");
+            "(?:To run it,|When it is done,|that data is gone:) add (--(?:done|accept-risk) [\\w-]+|--[a-z-]+(?: --[a-z-]+)*)");
 
     /** This warning is never the reason for an exit code, so the user reads on. */
     private static final Pattern LEFT_PVC = Pattern.compile("warning: .* belongs to no member;.*\n  fix: .*");
@@ -58,6 +58,6 @@ record Advice(Script.Version version, Command command) {
     }
 
     private static Optional<Advice> of(Script.Version version, Command command) {
-        return Optional.of(new Advice(version, command.approved()));
+        return Optional.of(new Advice(version, command));
     }
 }

@@ -34,6 +34,11 @@ public record Command(List<String> words) {
         return words.contains(flag);
     }
 
+    /** Whether the other command adds nothing to this one. */
+    boolean includes(Command other) {
+        return words.containsAll(other.words);
+    }
+
     public List<String> values(String option) {
         return IntStream.range(1, words.size())
                 .filter(i -> words.get(i - 1).equals(option))

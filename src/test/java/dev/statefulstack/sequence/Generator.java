@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Makes a sequence from a seed, without looking at a cluster:
@@ -40,6 +41,33 @@ public final class Generator {
 
     public static Sequence sequence(long seed) {
         return new Generator(seed).generate();
+    }
+
+    /** Returns one sequence for each setting and command of each stack, without a fault. None of them may be refused. */
+    public static List<Sequence> plainOperations() {
+        List<Sequence> all = new ArrayList<>();
+        for (Subject subject : Subject.ALL) {
+            Declaration stack = new Declaration(subject.name(), Map.of());
+            subject.settings()
+                    .forEach(setting ->
+                            all.add(change(stack, setting, setting.values().get(1))));
+            all.add(change(stack.with("stopped", "yes"), subject.setting("stopped"), "no"));
+            Stream.concat(
+                            subject.commands().stream(),
+                            Stream.of("restart " + stack.name(), "replace " + stack.name() + "-1"))
+                    .forEach(line -> all.add(new Sequence(
+                            List.of(stack),
+                            List.of(new Event.Run(Command.parse(line).approved(), Interruption.NONE)))));
+        }
+        return all;
+    }
+
+    private static Sequence change(Declaration stack, Setting setting, String value) {
+        Generator moves = new Generator(0);
+        moves.script.add(stack);
+        moves.edit(0, setting, value);
+        moves.run(moves.applyCommand("").approved(), 0, 0);
+        return new Sequence(List.of(stack), moves.events);
     }
 
     private Sequence generate() {

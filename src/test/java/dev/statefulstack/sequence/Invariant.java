@@ -10,7 +10,7 @@ public enum Invariant {
     KEEPS_DATA,
     /** A command that reports success has done what it was asked for. */
     SUCCESS_IS_TRUE,
-    /** Without a fault, a command on healthy stacks finishes, pauses in a healthy state, or refuses the change before it begins. */
+    /** Without a fault, a command on healthy stacks finishes, pauses in a healthy state for a flag that it lacks, or names an expected {@link Refusal}. */
     FINISHES,
     /** {@code status} exits with code 0 only if the stacks are healthy. */
     STATUS_IS_TRUE,

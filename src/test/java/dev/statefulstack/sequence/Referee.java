@@ -77,7 +77,8 @@ final class Referee {
             return result;
         }
         if (wasCalm && !interruption.strikes(result.writes())) {
-            stacks.forEach(stack -> checkStop(command, result, stack));
+
+            checkStop(command, result, script);
         }
         stacks.stream()
                 .filter(stack -> !result.writes().isEmpty()
@@ -134,16 +135,26 @@ final class Referee {
     }
 
     /** Checks a command that has stopped although nothing was wrong with its stacks. */
-    private void checkStop(Command command, Result result, StackState stack) {
-        if (result.exitCode() == Result.PAUSED) {
-            expectNone(Invariant.FINISHES, "it has paused", stack.problems());
-        } else if (command.verb().matches("restart|switchover|rebalance")
-                ? !stack.members().isEmpty()
-                : !stack.leftovers().isEmpty() || !stack.problems().isEmpty()) {
-            report(
+    private void checkStop(Command command, Result result, List<Declaration> script) {
+        String message = result.message().lines().findFirst().orElse("");
+        List<Refusal.Request> requests = script.stream()
+                .map(each -> new Refusal.Request(command, each, state(each.name())))
+                .toList();
+        boolean hasPaused = result.exitCode() == Result.PAUSED && message.contains("paused before");
+        for (Refusal.Request request : requests) {
+            expectNone(Invariant.FINISHES, message, request.stack().problems());
+            expectNone(
                     Invariant.FINISHES,
-                    command.verb() + " has failed without a fault: "
-                            + result.message().lines().findFirst().orElse(""));
+                    message,
+                    hasPaused ? List.of() : request.stack().leftovers());
+        }
+        boolean isExpected = hasPaused
+                ? Advice.in(message, command, false)
+                        .filter(next -> !command.includes(next.command()))
+                        .isPresent()
+                : Refusal.isExpected(result, requests);
+        if (!isExpected) {
+            report(Invariant.FINISHES, command.verb() + " has stopped without a reason: " + message);
         }
     }
 

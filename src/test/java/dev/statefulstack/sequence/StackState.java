@@ -1,6 +1,7 @@
 package dev.statefulstack.sequence;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,10 +41,7 @@ record StackState(Installation installation, String name) {
         Stream.of("statefulset", "deployment", "cronjob")
                 .flatMap(kind -> objects(kind).stream())
                 .forEach(object -> live.put(id(object), object));
-        for (JsonNode wanted : WORKLOADS.computeIfAbsent(installation.manifests(declared), StackState::workloads)) {
-            if (!isOurs(name(wanted))) {
-                continue;
-            }
+        for (JsonNode wanted : wanted(declared)) {
             JsonNode found = live.remove(id(wanted));
             if (found == null
                     || !contains(found.path("spec"), wanted.path("spec"))
@@ -59,6 +57,42 @@ record StackState(Installation installation, String name) {
         }
         live.keySet().forEach(id -> differences.add(id + " is not declared"));
         return differences;
+    }
+
+    /** Whether the servers have a later version than the declaration. */
+    boolean isNewerThan(Declaration declared) {
+        return wantedSets(declared)
+                .anyMatch(wanted -> objects("statefulset").stream()
+                        .anyMatch(set ->
+                                id(set).equals(id(wanted)) && Arrays.compare(version(set), version(wanted)) > 0));
+    }
+
+    /** Returns how many members the declaration adds; negative if it removes some. */
+    int growthTo(Declaration declared) {
+        return wantedSets(declared).mapToInt(StackState::size).sum()
+                - objects("statefulset").stream().mapToInt(StackState::size).sum();
+    }
+
+    private static int size(JsonNode set) {
+        return set.at(STOPPED_REPLICAS).asInt(replicas(set));
+    }
+
+    private static int[] version(JsonNode set) {
+        return Stream.of(text(set, "/spec/template/spec/containers/0/image")
+                        .replaceFirst(".*:[a-z]*", "")
+                        .split("\\D+"))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+    }
+
+    private Stream<JsonNode> wantedSets(Declaration declared) {
+        return wanted(declared).stream().filter(each -> text(each, "/kind").equals("StatefulSet"));
+    }
+
+    private List<JsonNode> wanted(Declaration declared) {
+        return WORKLOADS.computeIfAbsent(installation.manifests(declared), StackState::workloads).stream()
+                .filter(each -> isOurs(name(each)))
+                .toList();
     }
 
     /** Returns what only an unfinished operation may have. The Lease of a killed command expires. */

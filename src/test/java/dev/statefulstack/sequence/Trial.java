@@ -32,10 +32,8 @@ public final class Trial {
     /** What the latest command has advised. */
     private Optional<Advice> advice = Optional.empty();
 
-    /** The risks that the user has accepted once, and accepts again when advice names only the command. */
-    private final Set<String> acceptedRisks = new TreeSet<>();
-
     private String lastMessage = "";
+    private int lastExitCode;
 
     /** The latest {@code apply} of the whole script if it was interrupted, or null. The user repeats it even if nothing says so. */
     private Command interruptedApply;
@@ -62,6 +60,14 @@ public final class Trial {
             run(interruptedApply, Interruption.NONE);
             recover();
         }
+    }
+
+    /** Continues a command that has paused, and returns whether the latest command has then succeeded. */
+    public boolean finishes() {
+        for (int i = 0; i < MOST_COMMANDS && lastExitCode == Result.PAUSED; i++) {
+            advice.ifPresent(this::follow);
+        }
+        return lastExitCode == 0;
     }
 
     public Map<Invariant, String> violations() {
@@ -124,7 +130,7 @@ public final class Trial {
 
     private Result run(Command command, Interruption interruption) {
         script.commit();
-        acceptedRisks.addAll(command.verb().equals("apply") ? command.values("--accept-risk") : List.of());
+
         List<Declaration> stacks = script.stacks(command.stack());
         Map<Declaration, List<String>> before = stacks.stream()
                 .collect(Collectors.toMap(stack -> stack, stack -> state(stack).fingerprint()));
@@ -141,6 +147,7 @@ public final class Trial {
             }
         }
         lastMessage = result.message().lines().findFirst().orElse("");
+        lastExitCode = result.exitCode();
         int instead = result.output().lastIndexOf("What to do instead");
         advice = Advice.in(
                 (instead < 0 ? "" : result.output().substring(instead)) + result.message(),
@@ -150,18 +157,15 @@ public final class Trial {
                         .isPresent());
         if (lastMessage.contains("must not be applied")) {
             // The reason may mention apply, but no user repeats what was just refused.
-            advice = advice.filter(next -> !next.equals(new Advice(Script.Version.CURRENT, command.approved())));
+            advice = advice.filter(
+                    next -> next.version() != Script.Version.CURRENT || !command.includes(next.command()));
         }
         return result;
     }
 
     private void follow(Advice next) {
         script.restore(next.version());
-        Command command = next.command();
-        for (String risk : command.verb().equals("apply") ? acceptedRisks : Set.<String>of()) {
-            command = command.values("--accept-risk").contains(risk) ? command : command.with("--accept-risk " + risk);
-        }
-        run(command, Interruption.NONE);
+        run(next.command(), Interruption.NONE);
     }
 
     private void recover() {
@@ -178,8 +182,12 @@ public final class Trial {
             }
             Advice next = advice.or(() -> adviceOf(status))
                     .or(this::replacement)
-                    .orElse(new Advice(
-                            Script.Version.CURRENT, Command.parse("apply").approved()));
+                    .or(this::repetition)
+                    .orElse(null);
+            if (next == null) {
+                referee.report(Invariant.NO_DEAD_END, "nothing says what to do: " + lastMessage);
+                return;
+            }
             for (Declaration stack : script.stacks(next.command().stack())) {
                 if (commands.merge(stack.name(), 1, Integer::sum) > MOST_COMMANDS) {
                     referee.report(Invariant.NO_DEAD_END, "three commands have not helped: " + lastMessage);
@@ -187,12 +195,17 @@ public final class Trial {
                 }
             }
             follow(next);
-            if (lastMessage.contains("it needs a person") && paused.add(lastMessage)) {
-                // No advice can skip a step by hand, so the first pause before it does not count.
+            if (lastExitCode == Result.PAUSED && paused.add(lastMessage)) {
+                // No advice may skip a consent or a manual step, so the first pause before each does not count.
                 script.stacks(next.command().stack()).forEach(stack -> commands.merge(stack.name(), -1, Integer::sum));
             }
             referee.suffer(TIME_PASSES);
         }
+    }
+
+    /** Returns what the manual says about an interrupted {@code apply}, which may have had no time to print anything. */
+    private Optional<Advice> repetition() {
+        return Optional.ofNullable(interruptedApply).map(command -> new Advice(Script.Version.CURRENT, command));
     }
 
     /** Returns what the manual says about a damaged disk. */

@@ -3,16 +3,14 @@ package dev.statefulstack.sweep;
 import static dev.statefulstack.sweep.Store.name;
 import static dev.statefulstack.sweep.Store.text;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The controllers and kubelets of a simulated cluster. StatefulSets behave as before Kubernetes 1.37, which is the worse case: a
- * rollout begins at the highest ordinal, even if a lower pod is down.
- */
-record Controllers(Store store, Servers servers) {
+/** The controllers and kubelets of a simulated cluster. */
+record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
     private static final String REVISION = "controller-revision-hash";
 
     /** Lets everything make one step. */
@@ -80,22 +78,27 @@ record Controllers(Store store, Servers servers) {
         wanted.stream()
                 .filter(pod -> !store.objects.containsKey("pod/" + pod) && !new Volumes(store).blocks(pod))
                 .forEach(pod -> start(set, pod));
-        for (int i = wanted.size() - 1;
-                i >= 0 && !text(set, "/spec/updateStrategy/type").equals("OnDelete");
-                i--) {
-            ObjectNode pod = store.objects.get("pod/" + wanted.get(i));
-            if (pod != null && !hasRevision(pod, revision)) {
-                pod = start(set, wanted.get(i));
-            }
-            if (!isReady(pod)) {
-                break;
-            }
+        boolean isOnDelete = text(set, "/spec/updateStrategy/type").equals("OnDelete");
+        if (!isOnDelete) {
+            roll(set, revision);
         }
         String current = text(set, "/status/currentRevision");
         ObjectNode status = report(set);
-        boolean isDone = status.get("updatedReplicas").asInt() == wanted.size()
+        // Before 1.37, OnDelete never advances currentRevision.
+        boolean isDone = (!isOnDelete || rollouts == RolloutBehavior.FROM_1_37)
+                && status.get("updatedReplicas").asInt() == wanted.size()
                 && status.get("readyReplicas").asInt() == wanted.size();
         status.put("updateRevision", revision).put("currentRevision", isDone || current.isEmpty() ? revision : current);
+    }
+
+    private void roll(ObjectNode set, String revision) {
+        List<RolloutBehavior.Member> members = new ArrayList<>();
+        for (String name : pods(set)) {
+            ObjectNode pod = store.objects.get("pod/" + name);
+            members.add(0, new RolloutBehavior.Member(name, pod != null && !hasRevision(pod, revision), isReady(pod)));
+        }
+        rollouts.replaces(members, text(set, "/spec/podManagementPolicy").equals("Parallel"))
+                .forEach(pod -> start(set, pod));
     }
 
     private void reconcileDeployment(ObjectNode deployment) {

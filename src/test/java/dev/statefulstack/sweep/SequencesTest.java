@@ -56,12 +56,27 @@ class SequencesTest {
     void aFixedSequenceBreaksNoInvariant(Path file) throws IOException {
         Sequence sequence = Sequence.parse(Files.readString(file));
 
-        Trial trial = Trial.of(sequence, SimulatedInstallation::new);
+        for (RolloutBehavior rollouts : RolloutBehavior.values()) {
+            Trial trial = Trial.of(sequence, stacks -> new SimulatedInstallation(stacks, rollouts));
+            assertThat(trial.violations())
+                    .as(() -> rollouts + trial.transcript())
+                    .isEmpty();
+            assertThat(trial.played())
+                    .as("each interruption and incident has happened")
+                    .isEqualTo(sequence);
+        }
+    }
 
+    static List<Sequence> operations() {
+        return Samples.of(Generator.plainOperations());
+    }
+
+    @ParameterizedTest
+    @MethodSource("operations")
+    void everyOperationSucceedsWithoutAFault(Sequence operation) {
+        Trial trial = Trial.of(operation, stacks -> new SimulatedInstallation(stacks, RolloutBehavior.FROM_1_37));
+        assertThat(trial.finishes()).as(trial::transcript).isTrue();
         assertThat(trial.violations()).as(trial::transcript).isEmpty();
-        assertThat(trial.played())
-                .as("each interruption and incident has happened")
-                .isEqualTo(sequence);
     }
 
     @ParameterizedTest
@@ -78,7 +93,8 @@ class SequencesTest {
     }
 
     private static void check(long seed) {
-        Trial trial = Trial.of(Generator.sequence(seed), SimulatedInstallation::new);
+        RolloutBehavior rollouts = seed % 2 == 0 ? RolloutBehavior.BEFORE_1_37 : RolloutBehavior.FROM_1_37;
+        Trial trial = Trial.of(Generator.sequence(seed), stacks -> new SimulatedInstallation(stacks, rollouts));
         for (Invariant broken : trial.violations().keySet()) {
             Trial shrunk = trial.shrunk(broken);
             fail(

@@ -27,19 +27,23 @@ final class SimulatedCluster implements Kube, Timer {
     private Duration now = Duration.ZERO;
 
     SimulatedCluster() {
-        this(new Store(), null);
+        this(RolloutBehavior.BEFORE_1_37);
     }
 
-    private SimulatedCluster(Store store, Servers original) {
+    SimulatedCluster(RolloutBehavior rollouts) {
+        this(new Store(), null, rollouts);
+    }
+
+    private SimulatedCluster(Store store, Servers original, RolloutBehavior rollouts) {
         this.store = store;
         servers = original == null ? new Servers(store) : original.copy(store);
-        controllers = new Controllers(store, servers);
+        controllers = new Controllers(store, servers, rollouts);
         witness = new Witness(store, servers);
     }
 
     /** Returns a cluster with the same objects, and no history. */
     SimulatedCluster copy() {
-        return new SimulatedCluster(store.copy(), servers);
+        return new SimulatedCluster(store.copy(), servers, controllers.rollouts());
     }
 
     static Result ok(String out) {
@@ -79,7 +83,7 @@ final class SimulatedCluster implements Kube, Timer {
             return ofPreflight;
         }
         return switch (call.verb) {
-            case "version" -> ok("Server Version: v1.33.0");
+            case "version" -> ok("Server Version: v" + controllers.rollouts().kubernetes + ".0");
             case "get", "describe" -> JobPods.areSelected(call) ? ok(JobPods.printed(store)) : get(call, input);
             case "logs" ->
                 store.objects.containsKey(call.words.get(0)) ? ok(servers.catalog()) : notFound(call.words.get(0));

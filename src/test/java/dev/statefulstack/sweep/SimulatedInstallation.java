@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Lets sequences run on a {@link SimulatedCluster}. */
-final class SimulatedInstallation implements Installation {
+class SimulatedInstallation implements Installation {
     /** Enough for a rollout of the largest stack. */
     private static final int SETTLING_TICKS = 8;
 
@@ -37,7 +37,11 @@ final class SimulatedInstallation implements Installation {
     private final Map<String, String> brokerSettings;
 
     SimulatedInstallation(List<Declaration> stacks) {
-        SimulatedCluster merged = new SimulatedCluster();
+        this(stacks, RolloutBehavior.BEFORE_1_37);
+    }
+
+    SimulatedInstallation(List<Declaration> stacks, RolloutBehavior rollouts) {
+        SimulatedCluster merged = new SimulatedCluster(rollouts);
         for (Declaration stack : stacks) {
             INSTALLED.computeIfAbsent(stack, SimulatedInstallation::install).copy().objects.values().stream()
                     // Only a stack with backups has added a passphrase to the store's Secret.
@@ -83,9 +87,11 @@ final class SimulatedInstallation implements Installation {
         String message = "";
         int exitCode;
         try {
-            exitCode = new SimulatedCli(
-                            new Cluster(kubectl, cluster, "simulated", out), Instant.parse(cluster.store.time()), out)
-                    .run(command, script);
+            exitCode = execute(
+                    new SimulatedCli(
+                            new Cluster(kubectl, cluster, "simulated", out), Instant.parse(cluster.store.time()), out),
+                    command,
+                    script);
         } catch (StoppedException e) {
             exitCode = e.isPause() ? Result.PAUSED : 1;
             message = e.getMessage();
@@ -111,6 +117,11 @@ final class SimulatedInstallation implements Installation {
                 cluster.witness.deleted.stream()
                         .map(key -> key.substring(key.indexOf('/') + 1))
                         .collect(Collectors.toSet()));
+    }
+
+    /** Runs the command itself. {@link PlantedFaultsTest} replaces it with a faulty one. */
+    int execute(SimulatedCli cli, Command command, List<Declaration> script) {
+        return cli.run(command, script);
     }
 
     @Override
