@@ -122,7 +122,7 @@ public final class Change {
         if (before.isComplete()) {
             RemovalRisks.check(versions, verdicts);
         }
-        Overlays.check(applied, versions, systems, verdicts);
+
         MovedClients.check(before.documents(), versions, verdicts);
         EnvironmentChange.reportAdopted(versions, verdicts);
         ExternalAddressChange.check(versions, systems, verdicts);
@@ -153,6 +153,7 @@ public final class Change {
         new StopOrder(versions, systems).addTo(verdicts);
         CertificateChange.check(versions, systems, verdicts);
         DescriptionChange.check(applied, versions, verdicts);
+        Overlays.check(applied, versions, systems, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
         return new Change(

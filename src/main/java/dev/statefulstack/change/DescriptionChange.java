@@ -28,7 +28,7 @@ final class DescriptionChange {
                 : before;
     }
 
-    /** Reports unreadable descriptions, and stacks in which nothing else changes. It reads the other verdicts, so it runs last. */
+    /** Reports unreadable descriptions, and stacks in which nothing else changes. It reads the other verdicts, so it runs after their checks. */
     static void check(List<Document> applied, Versions versions, Verdicts verdicts) {
         Set<String> unreadable = new HashSet<>();
         for (Document after : applied) {

@@ -5,6 +5,8 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
+import dev.statefulstack.internal.model.manifest.BackupJobs;
+import dev.statefulstack.internal.model.manifest.BackupSettingsFile;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Groups;
@@ -40,7 +42,8 @@ final class Overlays {
     /** Members that are listed but missing block a bootstrap. A running cluster works without them. */
     private static final String MISSING_MEMBERS = "peer-ordinal-out-of-range";
 
-    private record Fault(Document object, String what, String fix) {}
+    /** @param overlay what the overlay has set, by which two versions have the same fault */
+    private record Fault(Document object, String overlay, String what, String fix) {}
 
     private final Documents all;
     private final Versions versions;
@@ -74,7 +77,7 @@ final class Overlays {
                 .distinct()
                 .forEach(stack -> after.fault(stack).ifPresent(fault -> {
                     boolean isNew = before.fault(stack)
-                            .filter(old -> old.fix().equals(fault.fix()))
+                            .filter(old -> old.overlay().equals(fault.overlay()))
                             .isEmpty();
                     verdicts.add(
                             isNew ? Effect.AT_RISK : Effect.IN_PLACE,
@@ -145,11 +148,12 @@ final class Overlays {
                         || (isMoved(workload.document()) && service.namespace().equals(workload.namespace()))) {
                     return Optional.of(new Fault(
                             workload.document(),
+                            "names",
                             "its pods connect to " + address + ", but an overlay has moved that Service to "
                                     + ServiceAddress.of(service),
                             isMoved(service)
                                     ? "remove namespace from the overlay, and call .namespace(\"" + service.namespace()
-                                            + "\") on the stack " + service.stack()
+                                            + "\") on each of its stacks"
                                     : renameInJava(service)));
                 }
             }
@@ -164,6 +168,7 @@ final class Overlays {
                                 .anyMatch(text -> Documents.names(text).contains(pod))
                 ? Optional.of(new Fault(
                         set.document(),
+                        "names",
                         "its settings name the pod " + pod + ", but an overlay has renamed that to " + set.firstPod(),
                         renameInJava(set.document())))
                 : Optional.empty();
@@ -174,8 +179,32 @@ final class Overlays {
                 + " in Java";
     }
 
-    /** Finds a lint error that the stack would not have with as many replicas as it lists. */
     private Optional<Fault> replicas(Workload set) {
+        return unfittingSetting(set)
+                .or(() -> memberWithoutBackup(set))
+                .map(what -> new Fault(
+                        set.document(),
+                        "replicas " + set.replicas(),
+                        "an overlay has set replicas to " + set.replicas() + ": " + what,
+                        "remove replicas from the overlay, and scale the stack in Java"));
+    }
+
+    /** Finds a member whose agent the backup Job never calls, although it may be the primary or have data of its own. */
+    private Optional<String> memberWithoutBackup(Workload set) {
+        if (!BackupJobs.hasAgent(set)) {
+            return Optional.empty();
+        }
+        Set<String> listed = all.configMapsOf(set).stream()
+                .flatMap(each -> BackupSettingsFile.in(each).members().stream())
+                .collect(Collectors.toSet());
+        return set.pods().stream()
+                .filter(pod -> !listed.isEmpty() && !listed.contains(pod))
+                .findFirst()
+                .map(pod -> "the backups leave out " + pod);
+    }
+
+    /** Finds a lint error that the stack would not have with as many replicas as it lists. */
+    private Optional<String> unfittingSetting(Workload set) {
         Document document = set.document();
         int listed = set.isStatefulSet() && set.replicas() > 0
                 ? VoterList.named(set, all).size()
@@ -197,11 +226,7 @@ final class Overlays {
                 .filter(error ->
                         !unrelated.contains(error.id()) && !(runs && error.id().equals(MISSING_MEMBERS)))
                 .findFirst()
-                .map(error -> new Fault(
-                        document,
-                        "an overlay has set replicas to " + set.replicas() + ": " + error.what(),
-                        "remove replicas from the overlay, and set " + set.replicas() + " in Java, as with .replicas("
-                                + set.replicas() + ")"));
+                .map(Finding::what);
     }
 
     private List<Finding> lint(List<Document> stack) {
@@ -225,6 +250,7 @@ final class Overlays {
                 .findFirst()
                 .map(other -> new Fault(
                         document,
+                        "labels",
                         "an overlay has changed its selector, so its Services also reach the pods of " + other,
                         "remove " + Labels.INSTANCE + " and " + Labels.NAME + " from the overlay's labels; "
                                 + Labels.PART_OF + " can group stacks"));

@@ -35,6 +35,11 @@ public record BackupSettingsFile(String text) {
         return store.find() ? store.group(1) : "";
     }
 
+    /** Returns the pods that the scripts back up. */
+    public List<String> members() {
+        return Documents.names(value(text, "members"));
+    }
+
     /** 0 if the stack takes no backups. */
     public int keep() {
         String keep = value(text, "keep");

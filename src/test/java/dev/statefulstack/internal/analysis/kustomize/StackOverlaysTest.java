@@ -2,7 +2,13 @@ package dev.statefulstack.internal.analysis.kustomize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Changes;
+import dev.statefulstack.Golden;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Change;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.Verdict;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.kube.ApiServer;
 import dev.statefulstack.kube.NeedsApiServer;
@@ -13,6 +19,8 @@ import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Manifests;
 import dev.statefulstack.valkey.ValkeyStack;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,15 +80,16 @@ class StackOverlaysTest extends RepositoryBase {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kafka                          | namespace: staging                               | call .namespace("staging") on the stack db
-            older kafka                    | namespace: staging                               | call .namespace("staging") on the stack db
+            kafka                          | namespace: staging                               | call .namespace("staging") on each of its stacks
+            older kafka                    | namespace: staging                               | call .namespace("staging") on each of its stacks
             postgresql                     | namespace: staging                               | connect to db-headless.shop.svc
             single postgresql with backups | namespace: staging                               | remove namespace
             single valkey and client       | namespace: staging                               | Deployment staging/web
             etcd                           | nameSuffix: -eu                                  | remove namePrefix and nameSuffix
             single postgresql              | namePrefix: eu-                                  | name the pod db-0
-            kafka                          | replicas: [{name: db, count: 5}]                 | .replicas(5)
-            postgresql                     | replicas: [{name: db, count: 1}]                 | .replicas(1)
+            kafka                          | replicas: [{name: db, count: 5}]                 | scale the stack in Java
+            single postgresql with backups | replicas: [{name: db, count: 2}]                 | the backups leave out db-1
+            postgresql                     | replicas: [{name: db, count: 1}]                 | has set replicas to 1
             two etcds                      | commonLabels: {app.kubernetes.io/instance: shop} | from the overlay's labels
             kafka                          | namespace: shop                                  |
             single valkey                  | namespace: staging                               |
@@ -111,6 +120,19 @@ class StackOverlaysTest extends RepositoryBase {
         version("new", yaml(stack), "replicas: [{name: db, count: " + replicas + "}]");
 
         assertThat(run(0, "plan --fail-on none @/old @/new").contains(RULE)).isEqualTo(isRefused);
+    }
+
+    @Test
+    void noGeneratedStackLooksBroken() throws IOException {
+        for (Path file : Samples.of(Golden.files())) {
+            Change first = Changes.between(Snapshot.ofCluster(List.of()), Snapshot.of(file));
+
+            assertThat(first.verdicts())
+                    .as("%s", file)
+                    .extracting(Verdict::id)
+                    .isNotEmpty()
+                    .doesNotContain(RULE);
+        }
     }
 
     @Test
