@@ -8,14 +8,21 @@ import java.util.stream.Stream;
 /** The reasons for which a command may refuse to work on healthy stacks. Each holds only under its own condition. */
 enum Refusal {
     STOPPED("stopped"),
-    CHANGE_WITHOUT_PODS("sts-change-needs-running-pods"),
+    CHANGE_WITHOUT_PODS("sts-change-needs-running-pods|sts-resized-while-stopped|storage-not-moved"),
+    SEVERAL_CHANGES("change-second-procedure|members-version-refused"),
     NO_SUCH_MEMBER("no-such-pod"),
+    ONLY_COPY("only-copy"),
     DOWNGRADE("image-goes-back|\\w+-image-older|members-version-refused"),
     SEVERAL_VOTERS("members-not-at-once");
 
     /** The messages that name no rule. */
-    private static final Map<String, String> PHRASES =
-            Map.of(" is stopped", "stopped", "no running stack has a pod", "no-such-pod");
+    private static final Map<String, String> PHRASES = Map.of(
+            " is stopped",
+            "stopped",
+            "no running stack has a pod",
+            "no-such-pod",
+            "has data that no other member has",
+            "only-copy");
 
     private static final Pattern RISK = Pattern.compile("(?:At risk|Rejected|Ignored): .*\\[([a-z-]+)]");
 
@@ -35,8 +42,10 @@ enum Refusal {
             case STOPPED -> !command.verb().equals("apply") && stack.members().isEmpty();
             case CHANGE_WITHOUT_PODS ->
                 stack.members().isEmpty() || request.declared().isStopped();
+            case SEVERAL_CHANGES -> !stack.isOneEditFrom(request.declared());
             case NO_SUCH_MEMBER ->
                 command.verb().equals("replace") && !stack.members().contains(command.target());
+            case ONLY_COPY -> "1".equals(request.declared().values().get("factor"));
             case DOWNGRADE -> stack.isNewerThan(request.declared());
             case SEVERAL_VOTERS -> Math.abs(stack.growthTo(request.declared())) > 1;
         };

@@ -67,6 +67,13 @@ record StackState(Installation installation, String name) {
                                 id(set).equals(id(wanted)) && Arrays.compare(version(set), version(wanted)) > 0));
     }
 
+    /** Whether the declaration changes at most one setting. */
+    boolean isOneEditFrom(Declaration declared) {
+        return declared.subject().settings().stream()
+                .flatMap(setting -> setting.values().stream().map(value -> declared.with(setting.name(), value)))
+                .anyMatch(former -> differences(former).isEmpty());
+    }
+
     /** Returns how many members the declaration adds; negative if it removes some. */
     int growthTo(Declaration declared) {
         return wantedSets(declared).mapToInt(StackState::size).sum()
