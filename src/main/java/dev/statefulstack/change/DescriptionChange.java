@@ -33,6 +33,15 @@ final class DescriptionChange {
         Set<String> unreadable = new HashSet<>();
         for (Document after : applied) {
             Pair pair = versions.pairOf(after);
+            if (pair.before() != null
+                    && differs(pair.before(), after)
+                    && verdicts.of(after.stackId()).stream().allMatch(each -> each.effect() == Effect.EDITED)) {
+                verdicts.add(
+                        Effect.NOTHING,
+                        CommonRules.METADATA,
+                        pair.spot("metadata"),
+                        "annotations." + Labels.DESCRIPTION + " changes on the objects of " + after.stackId());
+            }
             if (!after.description().exists()
                     && !Description.textIn(after.root()).isEmpty()
                     && unreadable.add(after.stackId())) {
@@ -42,14 +51,6 @@ final class DescriptionChange {
                         pair.spot("metadata"),
                         "this version cannot read the annotation " + Labels.DESCRIPTION,
                         "use the statefulstack that generated the manifests, or generate them again with this one");
-            } else if (pair.before() != null
-                    && differs(pair.before(), after)
-                    && verdicts.of(after.stackId()).stream().allMatch(each -> each.effect() == Effect.EDITED)) {
-                verdicts.add(
-                        Effect.NOTHING,
-                        CommonRules.METADATA,
-                        pair.spot("metadata"),
-                        "annotations." + Labels.DESCRIPTION + " changes on the objects of " + after.stackId());
             }
         }
     }

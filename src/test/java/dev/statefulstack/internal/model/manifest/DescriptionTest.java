@@ -81,7 +81,9 @@ class DescriptionTest {
         Change change = plan(DB.yaml(), DB.yaml().replace("format=1 stack=db", start));
 
         assertThat(change.isApplicable()).isFalse();
-        assertThat(change.verdicts()).extracting(Verdict::id).containsExactly("description-unreadable");
+        assertThat(change.verdicts())
+                .extracting(Verdict::id)
+                .containsExactly("description-unreadable", "change-metadata");
     }
 
     @Test
