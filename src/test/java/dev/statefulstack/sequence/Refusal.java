@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 enum Refusal {
     STOPPED("stopped"),
     CHANGE_WITHOUT_PODS("sts-change-needs-running-pods|sts-resized-while-stopped|storage-not-moved"),
-    SEVERAL_CHANGES("change-second-procedure|members-version-refused"),
+    SEVERAL_CHANGES("change-second-procedure|cassandra-scale-while-upgrading|members-version-refused"),
     NO_SUCH_MEMBER("no-such-pod"),
     ONLY_COPY("only-copy"),
     DOWNGRADE("image-goes-back|\\w+-image-older|members-version-refused"),
