@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /** The reasons for which a command may refuse to work on healthy stacks. Each holds only under its own condition. */
 enum Refusal {
     STOPPED("stopped"),
-    CHANGE_WITHOUT_PODS("sts-change-needs-running-pods|sts-resized-while-stopped|storage-not-moved"),
+    CHANGE_WITHOUT_PODS(
+            "sts-change-needs-running-pods|sts-resized-while-stopped|storage-not-moved|kafka-brokers-removed"),
     SEVERAL_CHANGES("change-second-procedure|cassandra-scale-while-upgrading|members-version-refused"),
     NO_SUCH_MEMBER("no-such-pod"),
     ONLY_COPY("only-copy"),
