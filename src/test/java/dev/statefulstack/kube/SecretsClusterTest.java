@@ -170,7 +170,7 @@ class SecretsClusterTest {
         assertThat(paused.out()).contains("invalid  secrets-apply/db-tls", "lacks *.two.example.com");
 
         assertThat(run(apply + "--accept-risk external-address-changed issued.yaml >log &\n"
-                                + "until grep -q 'Wait for the certificate in' log; do kill -0 $!; sleep 0.2; done\n"
+                                + "until grep -qs 'Wait for the certificate in' log; do kill -0 $!; sleep 0.2; done\n"
                                 + get + "certificate db-tls -o yaml | grep -c two.example.com\n"
                                 + get + "statefulset db -o yaml | grep -c one.example.com\n"
                                 + issue(moved) + "wait $!; cat log")
