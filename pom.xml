@@ -64,8 +64,8 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- Tags of tests: "exhaustive" are slow or repeat others on a large scale, and run with -Pfull or -Pkube-check, as in CI;
          "release" start real servers for what few changes touch: wrong manifests, old versions, moves of running clusters, a
-         year of use. They run before a release, with -Dleft.out=none. -->
-    <left.out>exhaustive,release</left.out>
+         year of use. "extended" are their rare variants. src/release/tests.sh runs both, and so does -Dleft.out=none. -->
+    <left.out>exhaustive,release,extended</left.out>
     <!-- How many cases the sampling tests try: "large" in those profiles. -->
     <samples>small</samples>
     <!-- Only those profiles build the Maven projects of examples and src/it. -->
@@ -916,7 +916,7 @@
         </property>
       </activation>
       <properties>
-        <left.out>release</left.out>
+        <left.out>release,extended</left.out>
         <samples>large</samples>
         <projects.skip>${skipTests}</projects.skip>
       </properties>
@@ -925,7 +925,7 @@
       <!-- mvn verify -Pkube-check: like -Pfull, but builds the API server's own code first, which tests ask where it is built. -->
       <id>kube-check</id>
       <properties>
-        <left.out>release</left.out>
+        <left.out>release,extended</left.out>
         <samples>large</samples>
         <projects.skip>${skipTests}</projects.skip>
       </properties>
