@@ -56,6 +56,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <junit.version>5.13.4</junit.version>
+    <junit-platform.version>1.13.4</junit-platform.version>
     <!-- 31.0.0 is published without its util artifact. -->
     <approvaltests.version>30.1.1</approvaltests.version>
     <archunit.version>1.5.0</archunit.version>
@@ -224,6 +225,13 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <version>${junit.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- src/release/tests.sh starts tests without Maven. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>${junit-platform.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

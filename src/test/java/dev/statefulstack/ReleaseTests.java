@@ -3,24 +3,34 @@ package dev.statefulstack;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ClassSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
-/** Lists the tests with the tag {@code release}, for {@code src/release/tests.sh}. */
+/** Lists the tests with the tag {@code release} or {@code extended}, for {@code src/release/tests.sh}. */
 final class ReleaseTests {
     private static final Path SOURCES = Path.of("src/test/java");
 
     private ReleaseTests() {}
 
-    /** Returns each as {@code Class#method}. */
-    static Set<String> all() throws IOException, ClassNotFoundException {
-        Set<String> tests = new TreeSet<>();
+    public static void main(String[] arguments) throws IOException, ClassNotFoundException {
+        all().forEach((name, test) -> System.out.println(name + "\t" + test.tag() + "\t" + test.selector()));
+    }
+
+    record Listed(String tag, String selector) {}
+
+    /** Returns them by {@code Class#method}. A test with both tags is {@code extended}. */
+    static Map<String, Listed> all() throws IOException, ClassNotFoundException {
+        Map<String, Listed> tests = new TreeMap<>();
         try (Stream<Path> files = Files.walk(SOURCES)) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith("Test.java")).toList()) {
@@ -29,18 +39,34 @@ final class ReleaseTests {
                         .replaceAll("[/\\\\]", ".")
                         .replaceFirst("\\.java$", "");
                 Class<?> type = Class.forName(name, false, ReleaseTests.class.getClassLoader());
-                for (Method method : type.getDeclaredMethods()) {
-                    if (AnnotationSupport.isAnnotated(method, Testable.class) && (isTagged(type) || isTagged(method))) {
-                        tests.add(type.getSimpleName() + "#" + method.getName());
-                    }
+                if (!Modifier.isAbstract(type.getModifiers())) {
+                    addMethods(type, tests);
                 }
             }
         }
         return tests;
     }
 
-    private static boolean isTagged(AnnotatedElement element) {
+    private static void addMethods(Class<?> type, Map<String, Listed> tests) {
+        for (Method method :
+                AnnotationSupport.findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN)) {
+            String name = type.getSimpleName() + "#" + method.getName();
+            String selector = "%s#%s(%s)"
+                    .formatted(
+                            type.getName(),
+                            method.getName(),
+                            ClassSupport.nullSafeToString(method.getParameterTypes()));
+            Optional<String> tag = Stream.of("extended", "release")
+                    .filter(each -> hasTag(type, each) || hasTag(method, each))
+                    .findFirst();
+            if (tag.isPresent() && tests.put(name, new Listed(tag.get(), selector)) != null) {
+                throw new IllegalStateException("two release tests are named " + name + "; rename one");
+            }
+        }
+    }
+
+    private static boolean hasTag(AnnotatedElement element, String name) {
         return AnnotationSupport.findRepeatableAnnotations(element, Tag.class).stream()
-                .anyMatch(tag -> tag.value().equals("release"));
+                .anyMatch(tag -> tag.value().equals(name));
     }
 }

@@ -1,0 +1,30 @@
+"""Prints results."""
+
+from inputs import Inputs
+from junit import Test
+from results import Result, Results, Stage
+
+NODE_TEST_MINUTES = 45
+
+
+def line(test: Test, state: str, result: Result | None) -> str:
+    minutes = float(result.seconds) / 60 if result else 0
+    last_run = f"{result.commit} {minutes:4.0f} min" if result else "-"
+    note = f" (too long: over {NODE_TEST_MINUTES} min)" if test.has_nodes() and minutes > NODE_TEST_MINUTES else ""
+    return f"{state:11} {last_run:21} {test.tag:8} {test.name}{note}"
+
+
+def print_run(test: Test, result: Result, stages: list[Stage]) -> None:
+    problems = (f"  {each.verdict}: {each.stage}: {each.problems}" for each in stages if each.verdict != "passed")
+    print("\n".join([line(test, result.result, result), *problems]))
+
+
+def print_status(tests: list[Test], results: Results, inputs: Inputs) -> None:
+    states = {test.name: results.state(test.name, inputs) for test in tests}
+    for test in tests:
+        print(line(test, states[test.name], results.tests.get(test.name)))
+    for tag in ("release", "extended"):
+        if names := [test.name for test in tests if test.tag == tag]:
+            seconds = [float(results.tests[name].seconds) for name in names if name in results.tests]
+            passed = sum(states[name] == "passed" for name in names)
+            print(f"{tag}: {passed} of {len(names)} have passed; {sum(seconds) / 3600:.1f} hours recorded for {len(seconds)}")
