@@ -8,6 +8,7 @@ import fcntl
 import hashlib
 import itertools
 import os
+import re
 import shutil
 import subprocess
 import time
@@ -55,6 +56,12 @@ class Build:
 
     def class_path(self) -> str:
         return f"{self.target}/test-classes:{self.target}/classes:{read(self.target / 'class-path').strip()}"
+
+    def maven_properties(self) -> list[str]:
+        """Returns what Surefire tells the tests that start Maven themselves."""
+        homes = re.findall(r"Maven home: (.*)", self.run("mvn", "--batch-mode", "--version"))
+        repositories = re.findall(r"([^:]*)/org/junit/platform/junit-platform-launcher/", self.class_path())
+        return [f"maven.home={homes[0]}", f"maven.repo.local={repositories[0]}", "maven.offline=offline false"]
 
     def prepare(self, with_control_plane: bool) -> None:
         """Builds what tests need besides the classes. Some need the servers' jars even without nodes."""

@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-# Short, because the kubelet's sockets are below it, and a socket's path has at most 107 bytes.
-CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "statefulstack/rt"
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "statefulstack/release-tests"
 
 
 class Refusal(Exception):

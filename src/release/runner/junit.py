@@ -55,7 +55,7 @@ def launch(build: Build, test: Test, properties: list[str]) -> Run:
     record = folder / "record"
     record.mkdir()
     options = [*(WAITING if test.has_nodes() or test.has_control_plane() else COMPUTING), "-ea"]
-    options += [f"-D{each}" for each in ("samples=large", *properties, f"nodes.record={record}")]
+    options += [f"-D{each}" for each in ("samples=large", *build.maven_properties(), *properties, f"nodes.record={record}")]
     options += ["-cp", build.class_path()]
     print(f"running {test.name} in {build.folder}; its log is {folder}/log")
     begin = time.monotonic()
