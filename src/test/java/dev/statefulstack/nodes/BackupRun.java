@@ -29,10 +29,16 @@ final class BackupRun implements AutoCloseable {
     private final Process server;
 
     BackupRun(String system, String... moreImages) throws IOException {
+        this(
+                Namespace.NAME,
+                Stream.concat(Stream.of(system), Stream.of(moreImages)).toList());
+    }
+
+    /** Takes the arguments of a {@link Scenario}. */
+    BackupRun(String namespace, List<String> scripts) throws IOException {
         GivenCluster.skipTest("its S3 server runs beside the nodes");
         scenario = new Scenario(
-                system,
-                Stream.concat(Stream.of("backup"), Stream.of(moreImages)).toArray(String[]::new));
+                namespace, Stream.concat(scripts.stream(), Stream.of("backup")).toList());
         String folder = scenario.type("pwd").strip();
         server = RealNodes.get()
                 .command("bash", S3, "serve", folder + "/s3")

@@ -112,6 +112,21 @@ public final class RealNodes {
         return given == null ? "cp -al ../node-?/logs/production_* ." : GivenCluster.SAVE_LOGS;
     }
 
+    /** Returns the root of the nodes' memory cgroups, or null in a given cluster. Only the cluster's own processes have that mount. */
+    @Nullable
+    Path memoryCgroups() throws IOException {
+        if (given != null) {
+            return null;
+        }
+        long first = ProcessHandle.of(Long.parseLong(
+                        Files.readString(folder.resolve("outside")).strip()))
+                .flatMap(outside -> outside.children().findFirst())
+                .orElseThrow()
+                .pid();
+        Path root = Path.of("/proc/" + first + "/root/sys/fs/cgroup");
+        return Files.isDirectory(root.resolve("memory")) ? root.resolve("memory") : root;
+    }
+
     private void start() {
         try {
             Path ready = folder.resolve("ready");
@@ -168,6 +183,7 @@ public final class RealNodes {
             assertThat(result.exitCode())
                     .as("images of %s: %s", script, result.err())
                     .isZero();
+            RunRecord.append("images", List.of(script));
             names.addAll(result.out().lines().toList());
         }
         return names;

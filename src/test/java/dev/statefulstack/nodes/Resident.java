@@ -16,9 +16,12 @@ import java.nio.file.Path;
 final class Resident {
     private final Client client;
 
-    /** @param folder where it finds files */
-    Resident(RealNodes cluster, Path folder) throws IOException {
-        ProcessBuilder java = cluster.command(
+    private final Workspace workspace;
+
+    Resident(Workspace workspace) throws IOException {
+        this.workspace = workspace;
+        Path folder = workspace.folder;
+        ProcessBuilder java = workspace.cluster.command(
                 "bash", "-c", "cd \"$0\" && exec " + NamespaceAdmin.JAVA + Resident.class.getName(), folder.toString());
         client = new Client(
                 java.redirectError(folder.resolve("commands.log").toFile()).start());
@@ -32,7 +35,7 @@ final class Resident {
     }
 
     synchronized Result call(String arguments) {
-        String[] answer = client.ask(arguments).split(":", 2);
+        String[] answer = client.ask(workspace.inNamespace(arguments)).split(":", 2);
         return new Result(Integer.parseInt(answer[0]), answer[1].replace('\t', '\n'), "");
     }
 

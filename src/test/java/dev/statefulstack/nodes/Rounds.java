@@ -35,16 +35,16 @@ final class Rounds {
     private static final Pattern REASON = Pattern.compile("(?m)^  (?:cause: |- )(?:pods? [^:]*: )?(.*)$");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final RealNodes cluster;
+    private final Workspace workspace;
     private final Path folder;
     private final List<String> expected = new CopyOnWriteArrayList<>(List.of(NORMAL));
     private final Map<String, String> wrong = new LinkedHashMap<>();
     private Map<String, Instant> suspects = Map.of();
     private volatile String report = "";
 
-    Rounds(RealNodes cluster, Path folder) {
-        this.cluster = cluster;
-        this.folder = folder;
+    Rounds(Workspace workspace) {
+        this.workspace = workspace;
+        folder = workspace.folder;
     }
 
     void expect(String cause) {
@@ -72,7 +72,7 @@ final class Rounds {
         Path state = folder.resolve("state.json");
         String kinds = "statefulsets,pods,services,endpointslices,persistentvolumeclaims,poddisruptionbudgets,events";
         try {
-            var got = cluster.run("kubectl -n " + Namespace.NAME + " get " + kinds + " -o json");
+            var got = workspace.run("kubectl -n " + Namespace.NAME + " get " + kinds + " -o json");
             assertThat(got.exitCode()).as(got.err()).isZero();
             Files.writeString(state, got.out());
             ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -6,15 +6,10 @@ import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.kube.Procedure;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -26,93 +21,67 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life of a system in the namespace {@code production}, which enforces {@code restricted}, stage by stage.
+ * The life of a system in a namespace that enforces {@code restricted}, stage by stage.
+ *
+ * <p>{@link Stages} measures each stage. Unless the test expects otherwise, a stage is a planned operation: it keeps
+ * {@link Budget#PLANNED}, loses no write, and no container restarts or is OOM-killed.
  *
  * <p>During a stage the doctor may name no false cause. After it all pods are ready, {@code doctor --ask-servers} has no complaint,
  * {@code plan --live} finds no difference, the client writes again, and all that was ever acknowledged is there.
  */
-public final class Scenario implements AutoCloseable, Application.Host {
+public final class Scenario extends Workspace {
     /** Between two tries: each takes the processor from the servers. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final Pattern END_OF_COMMAND = Pattern.compile("(?<![&|\\\\])\n");
-    private static final Pattern IMAGE = Pattern.compile("(?m)(?<= image: )\\S+:\\S+$");
 
-    private final RealNodes cluster = RealNodes.get();
-    private final String system;
-    private final List<String> images = new ArrayList<>();
-    private final List<Client> clients = new CopyOnWriteArrayList<>();
-    private final Path folder;
+    private final Verdicts verdicts = new Verdicts(RunRecord.currentTest(), KnownFault.all(), RunRecord.willRepeat());
+    private final PodWatch pods;
+    private final Stages stages;
     private final Rounds rounds;
     private final Resident statefulstack;
     private final Applies applies = new Applies(this);
     private @Nullable Writes writes;
     private Runnable caughtUp = () -> {};
     private String unanswered = "";
-    private String prelude = "";
+    private List<String> refusals = new ArrayList<>();
     private Duration betweenRounds = Duration.ofSeconds(10);
-    private boolean mayLose;
+    private Expectation next = Expectation.PLANNED;
+    private boolean isDiagnosed = true;
     private String lastDiagnosis = "";
 
-    /** The arguments are scripts in {@code src/nodes/images}. */
+    /** Uses the namespace {@code production}. The arguments are scripts in {@code src/nodes/images}. */
     public Scenario(String system, String... moreImages) throws IOException {
-        this.system = system;
-        folder = cluster.newFolder(system);
-        rounds = new Rounds(cluster, folder);
+        this(
+                Namespace.NAME,
+                Stream.concat(Stream.of(system), Stream.of(moreImages)).toList());
+    }
+
+    /** @param scripts those in {@code src/nodes/images}; the first names the system */
+    Scenario(String namespace, List<String> scripts) throws IOException {
+        super(namespace, scripts);
+        rounds = new Rounds(this);
         // What a run has left that was killed.
         type(Namespace.delete());
-        images.addAll(cluster.images(system));
-        images.addAll(cluster.images(moreImages));
         type(Namespace.create());
-        statefulstack = new Resident(cluster, folder);
-        say((images.isEmpty() ? "unchanged image tags" : String.join(", ", images)) + "; logs in " + folder);
+        statefulstack = new Resident(this);
+        pods = new PodWatch(this);
+        stages = new Stages(scripts.get(0), verdicts, pods::take, this::say);
     }
 
-    /** Runs commands in the scenario's own folder. */
-    public Result run(String commands) {
-        return run(commands, RealNodes.LONG);
-    }
-
-    Result run(String commands, Duration limit) {
-        return cluster.run("cd '" + folder + "'\n" + prelude + commands, limit);
-    }
-
-    /** Runs commands that have to succeed, and returns what they print. */
-    public String type(String commands) {
-        Result result = run(commands);
-        assertThat(result.exitCode())
-                .as("%s%n%s%s%s", commands, result.out(), result.err(), rounds.lastReport())
-                .isZero();
-        return result.out();
-    }
-
-    /** Writes a file into that folder. An image that could not be made gets the tag of the version that could. */
     @Override
-    public String file(String name, String text) {
-        String made = withImages(text, images);
-        try {
-            Files.writeString(folder.resolve(name), made);
-            return name;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    String diagnosis() {
+        return rounds.lastReport();
     }
 
-    /** Returns the name that an image gets in {@link #file}. */
-    String built(String image) {
-        return made(image, images);
+    /** Runs a command that only reads, without the cost of a new JVM. */
+    Result ask(String arguments) {
+        return statefulstack.call(arguments);
     }
 
-    static String withImages(String yaml, List<String> images) {
-        return IMAGE.matcher(yaml).replaceAll(image -> made(image.group(), images));
-    }
-
-    /** The same image, else one of its series, else one of its repository. */
-    private static String made(String image, List<String> images) {
-        return Stream.of(image, image.replaceFirst("[^.:]*$", ""), image.replaceFirst("[^:]*$", ""))
-                .flatMap(prefix -> images.stream().filter(each -> each.startsWith(prefix)))
-                .findFirst()
-                .orElse(image);
+    /** See {@link Stages#describeWorkload}. */
+    void describeWorkload(Supplier<String> description) {
+        stages.describeWorkload(description);
     }
 
     /** Creates or renews a Secret with a certificate that signs itself. */
@@ -153,55 +122,6 @@ public final class Scenario implements AutoCloseable, Application.Host {
                         + " </dev/null | openssl x509 | cmp - tls.crt"));
     }
 
-    public String secret(String name, String key) {
-        return type("kubectl -n production get secret " + name + " -o jsonpath={.data." + key + "} | base64 -d");
-    }
-
-    /** The client of {@code src/nodes/servers/clients}, with its protocol and options. {@link Refusals#withTestClients} declares its pod. */
-    public Client client(String... arguments) throws IOException {
-        List<String> program = new ArrayList<>(List.of("client"));
-        program.addAll(List.of(arguments));
-        return client(cluster.clientImage(), program);
-    }
-
-    /** A client that runs each command with bash, in a pod of this image. */
-    public Client shell(String image) throws IOException {
-        return client(image, List.of("bash", "-c", Client.SHELL));
-    }
-
-    /** A client that is this program, in a pod of this image. */
-    Client client(String image, List<String> program) throws IOException {
-        String name = "client-" + image.replaceAll(".*/|:.*|[^a-z0-9]", "");
-        type("kubectl apply -f "
-                + file(
-                        name + ".yaml",
-                        Client.POD
-                                .replace("NAME", name)
-                                .replace("NODE", cluster.clientNode())
-                                .replace("IMAGE", image))
-                + "\nkubectl -n production rollout status daemonset/" + name);
-        return exec("daemonset/" + name, program);
-    }
-
-    @Override
-    public Client exec(String pod, List<String> program) {
-        ProcessBuilder exec = cluster.command("kubectl", "-n", Namespace.NAME, "exec", "-i", pod, "--");
-        exec.command().addAll(program);
-        exec.redirectError(folder.resolve("client-" + clients.size() + ".log").toFile());
-        try {
-            Client client = new Client(exec.start());
-            clients.add(client);
-            return client;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public String kubectl(String arguments) {
-        return type("kubectl -n " + Namespace.NAME + " " + arguments);
-    }
-
     /**
      * From now on a client writes.
      *
@@ -211,6 +131,30 @@ public final class Scenario implements AutoCloseable, Application.Host {
     public void keepWriting(Consumer<String> write, Supplier<String> read) {
         writes = new Writes(write, read);
         writes.longestWait();
+    }
+
+    /** From now on the application writes, and a stage fails if a server refuses its credentials. */
+    void keepWriting(Application application) {
+        application.prepare();
+        refusals = application.refusals;
+        keepWriting(application::write, application::read);
+    }
+
+    /** Whether the following stages wait for all pods, and run {@code doctor} and {@code plan --live}. They do by default. */
+    void diagnose(boolean isOn) {
+        isDiagnosed = isOn;
+    }
+
+    /** Sets the downtime budget of the next stage. */
+    public Scenario within(Budget budget) {
+        next = next.within(budget);
+        return this;
+    }
+
+    /** In the next stage these containers may restart. A regular expression for {@code pod/container}. */
+    public Scenario restarting(String containers) {
+        next = next.restarting(containers);
+        return this;
     }
 
     /** Returns when the next few writes have been acknowledged. */
@@ -246,7 +190,7 @@ public final class Scenario implements AutoCloseable, Application.Host {
 
     /** In the next stage lost writes are only counted, because the server does not promise to keep them. */
     public Scenario mayLoseWrites() {
-        mayLose = true;
+        next = next.losingWrites();
         return this;
     }
 
@@ -263,6 +207,8 @@ public final class Scenario implements AutoCloseable, Application.Host {
     public void deleteByForce(String pod) {
         // The former server may still hold the lock of the data.
         expecting("the container \\S+ keeps exiting")
+                .within(Budget.FAILURE)
+                .restarting(pod + "/.*")
                 .stage(
                         "a pod is deleted by force",
                         () -> type("kubectl -n production delete pod " + pod + " --force --grace-period=0"));
@@ -281,7 +227,7 @@ public final class Scenario implements AutoCloseable, Application.Host {
     }
 
     public void loseDisk(String pod) {
-        stage("the disk of " + pod + " is lost", () -> deleteDisk(pod));
+        within(Budget.FAILURE).stage("the disk of " + pod + " is lost", () -> deleteDisk(pod));
     }
 
     /** The commands of Day 90, as a part of a stage. */
@@ -367,22 +313,6 @@ public final class Scenario implements AutoCloseable, Application.Host {
         follow("the commands from " + older + " to " + newer, older + ".yaml " + newer + ".yaml", " exec ", () -> {});
     }
 
-    /** From now on the operator has it in {@code PASSWORD}, and types it where a command asks. */
-    public void knowsPassword(String password) {
-        prelude = "PASSWORD=" + password + "; exec <<<$PASSWORD\n";
-    }
-
-    /** Runs statefulstack as the cluster's administrator meanwhile, for pages in which it creates the namespace. */
-    void asClusterAdmin(Runnable action) {
-        String before = prelude;
-        prelude += NamespaceAdmin.AS_CLUSTER_ADMIN;
-        try {
-            action.run();
-        } finally {
-            prelude = before;
-        }
-    }
-
     private void follow(String what, String versions, String withWords, Runnable first) {
         stage(what, () -> {
             first.run();
@@ -402,38 +332,37 @@ public final class Scenario implements AutoCloseable, Application.Host {
 
     /** Does something to the system, waits until it has recovered, and checks it. */
     public void stage(String what, Runnable action) {
-        long begin = System.nanoTime();
-        if (writes != null) {
-            writes.begin();
+        Expectation expected = next;
+        next = Expectation.PLANNED;
+        try {
+            stages.run(what, expected, writes, () -> runAndRecover(what, action), () -> check(what));
+        } finally {
+            rounds.expectNothing();
         }
-        watch(action);
-        Await.success(
-                "all pods are ready after: " + what,
-                RealNodes.LONG,
-                PAUSE,
-                () -> assertThat(rounds.look()).as(rounds::lastReport).isTrue());
-        eventually("all have caught up after: " + what, caughtUp);
-        String result = writes == null ? "" : "; longest wait %.1f s".formatted(writes.longestWait());
-        eventually("the doctor has no complaint after: " + what, this::askServers);
-        Drifts.assertNothingChanges(statefulstack.run("plan --live manifests.yaml"), what);
-        if (writes != null) {
-            Set<Integer> lost = writes.lost();
-            assertThat(mayLose || lost.isEmpty())
-                    .as("%s: acknowledged and lost: %s", what, lost)
-                    .isTrue();
-            result += "; lost " + lost.size() + " of " + writes.acknowledged();
-        }
-        say(what + ": " + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s" + result);
-        mayLose = false;
-        rounds.expectNothing();
     }
 
-    /** Waits until an assertion holds. */
-    public void eventually(String what, Runnable assertion) {
-        Await.success(what, Await.LONG, PAUSE, () -> {
-            assertion.run();
-            return "";
-        });
+    private void runAndRecover(String what, Runnable action) {
+        if (isDiagnosed) {
+            watch(action);
+            Await.success(
+                    "all pods are ready after: " + what,
+                    RealNodes.LONG,
+                    PAUSE,
+                    () -> assertThat(rounds.look()).as(rounds::lastReport).isTrue());
+        } else {
+            action.run();
+        }
+        eventually("all have caught up after: " + what, caughtUp);
+    }
+
+    private void check(String what) {
+        List<String> refused = List.copyOf(refusals);
+        refusals.removeAll(refused);
+        assertThat(refused).as("the application was refused").isEmpty();
+        if (isDiagnosed) {
+            eventually("the doctor has no complaint after: " + what, this::askServers);
+            Drifts.assertNothingChanges(statefulstack.run("plan --live manifests.yaml"), what);
+        }
     }
 
     /** Waits until the doctor names a cause. A regular expression. */
@@ -506,25 +435,20 @@ public final class Scenario implements AutoCloseable, Application.Host {
         }
     }
 
-    void say(String line) {
-        System.out.println(system + " on real nodes: " + line);
-    }
-
     @Override
     public void close() {
         if (writes != null) {
             writes.stop();
         }
-        clients.forEach(Client::end);
         statefulstack.end();
-        // The kubelets delete them with the pods.
-        run(cluster.saveLogs());
-        type(Namespace.delete());
+        pods.end();
+        super.close();
         if (!GivenCluster.isUsed()) {
             type(Disks.UNMOUNT_ALL);
         }
         assertThat(rounds.falseReports())
                 .as("reports of the doctor with a false cause")
                 .isEmpty();
+        verdicts.assertNoFailure();
     }
 }

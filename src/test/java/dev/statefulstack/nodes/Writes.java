@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Writes one number after the other, at most four a second, and knows which were acknowledged. */
 final class Writes {
@@ -106,6 +107,29 @@ final class Writes {
         lost.removeAll(reported);
         reported.addAll(lost);
         return lost;
+    }
+
+    /**
+     * What the client has seen since {@link #begin}.
+     *
+     * @param downtime the longest time without an acknowledged write, in seconds
+     * @param lost null if the writes were not read back
+     */
+    record Tally(double downtime, @Nullable Set<Integer> lost, int acknowledged) {}
+
+    Tally tally() {
+        // First, because the client cannot write while it reads.
+        double downtime = downtime();
+        return new Tally(downtime, lost(), acknowledged());
+    }
+
+    Tally tallyWithoutReading() {
+        return new Tally(downtime(), null, acknowledged());
+    }
+
+    /** An outage that has not ended counts too. */
+    private synchronized double downtime() {
+        return Math.max(longest, System.nanoTime() - last) / 1e9;
     }
 
     int acknowledged() {
