@@ -123,7 +123,9 @@ final class ContainerLedger {
                 .sum();
     }
 
-    /** Returns the usage since the last call. */
+    synchronized boolean hasOomKill() { return !oomKills.isEmpty(); }
+
+/** Returns the usage since the last call. */
     synchronized Usage take() {
         sample();
         Usage usage = new Usage(List.copyOf(restarts), List.copyOf(oomKills), Map.copyOf(peaks), load);

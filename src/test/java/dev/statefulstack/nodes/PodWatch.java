@@ -52,7 +52,9 @@ final class PodWatch {
         return ledger.take();
     }
 
-    void end() {
+    boolean hasOomKill() { return ledger.hasOomKill(); }
+
+void end() {
         List<ProcessHandle> children = kubectl.descendants().toList();
         kubectl.destroyForcibly();
         children.forEach(ProcessHandle::destroyForcibly);

@@ -79,7 +79,10 @@ public final class Scenario extends Workspace {
         return statefulstack.call(arguments);
     }
 
-    /** See {@link Stages#describeWorkload}. */
+    /** Whether a container has been OOM-killed in this stage. */
+boolean hasOomKill() { return pods.hasOomKill(); }
+
+/** See {@link Stages#describeWorkload}. */
     void describeWorkload(Supplier<String> description) {
         stages.describeWorkload(description);
     }
